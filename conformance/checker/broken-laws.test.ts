@@ -11,7 +11,7 @@ import type { TProgram } from '../../src/lang/typed.ts'
 import { createSim } from '../../src/runtime/simulated/sim.ts'
 import { calmLinks } from '../../src/runtime/simulated/sim-net.ts'
 import { lawsOneByOne } from './broken-laws.ts'
-import { judgeCapture } from './captures/judge.ts'
+import { checkCapture } from './captures/judge.ts'
 import { captured, formed } from './captures/testing/ring.ts'
 import { judgeLogs } from './logs/judge.ts'
 import { linesOf, logsOf } from './logs/testing/logs.ts'
@@ -94,7 +94,7 @@ monitor WireLaws {
   }
 }
 `)
-  const judge = (most: number) => judgeCapture(captured(formed), { laws: laws(most), evs: Evs as AnyMachine })
+  const judge = (most: number) => checkCapture(captured(formed), { laws: laws(most), evs: Evs as AnyMachine })
   expect(judge(6)).toMatchObject({
     judgement: 'undetermined',
     reasons: [`${muster('odd', '7:17')}: 1 div 0, first for packet 0`],

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { judgeCapture, wireLawsOf } from '../../conformance/checker/captures/judge.ts'
+import { checkCapture, wireLawsOf } from '../../conformance/checker/captures/judge.ts'
 import { benchBesidePacemaker } from '../../conformance/suites/figures/figures.ts'
 import type { AnyMachine, Context, Input, Named } from '../core/machine.ts'
 import { mapOf, rec, setOf } from '../core/value.ts'
@@ -135,10 +135,10 @@ async function captures(): Promise<void> {
     .map(name => ({ name, bytes: readFileSync(path.join(folder, name)) }))
     .sort((a, b) => b.bytes.length - a.bytes.length)
   if (!largest) throw new Error(`${folder} has no captures`)
-  const { datagrams } = judgeCapture(readCapture(largest.bytes), laws)
+  const { datagrams } = checkCapture(readCapture(largest.bytes), laws)
   const times = 10
   const seconds = cpu(() => {
-    for (let i = 0; i < times; i++) judgeCapture(readCapture(largest.bytes), laws)
+    for (let i = 0; i < times; i++) checkCapture(readCapture(largest.bytes), laws)
   })
   line(
     `${largest.name}, ${datagrams} datagrams, read and checked`,

@@ -1,6 +1,6 @@
 import { endOf } from '../lang/interpret/statements.ts'
 import type { TExpr, TPathStep, TStmt } from '../lang/typed.ts'
-import { calling, hugging, textOf, prec, parenthesise } from './code.ts'
+import { calling, hugging, parenthesise, prec, textOf } from './code.ts'
 import { emitExpr, member, position } from './expr.ts'
 import type { Body } from './file.ts'
 import { type Doc, record } from './layout.ts'

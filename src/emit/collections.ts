@@ -1,7 +1,7 @@
 import { isPlain } from '../core/shape.ts'
 import { within as exprsWithin } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TGenerator } from '../lang/typed.ts'
-import { atom, type Code, calling, prec, parenthesise } from './code.ts'
+import { atom, type Code, calling, parenthesise, prec } from './code.ts'
 import { emitExpr, position, typeArgs } from './expr.ts'
 import type { Body } from './file.ts'
 import { bracketed, type Doc, group, indent, softline } from './layout.ts'
@@ -156,7 +156,11 @@ function emitSetOf(expr: Extract<TExpr, { readonly item: TExpr }>, body: Body): 
   const { file } = body
   const { gen } = expr
   const kind = gen.source.type.kind
-  if (isIdentity(expr.item, gen) && gen.source.kind !== 'listOf' && (kind === 'set' || (kind === 'list' && !gen.where))) {
+  if (
+    isIdentity(expr.item, gen) &&
+    gen.source.kind !== 'listOf' &&
+    (kind === 'set' || (kind === 'list' && !gen.where))
+  ) {
     const source = emitExpr(gen.source, body)
     if (!gen.where) return kind === 'set' ? source : calling(file.use('toSet'), source.doc)
     const used = slotsIn([gen.where])

@@ -1,8 +1,8 @@
 import type { TModule } from '../lang/typed.ts'
 import { type Context, importing } from './file.ts'
 import type { Doc } from './layout.ts'
-import { isValueFunction } from './value-functions.ts'
 import { specifier } from './specifier.ts'
+import { isValueFunction } from './value-functions.ts'
 
 /** For each `export use`, a statement that re-exports the declarations generated for its names. */
 export function reExports(module: TModule, context: Context): Doc[] {

@@ -1,7 +1,7 @@
 import { type EnumShape, isPlain, type RecordShape } from '../core/shape.ts'
 import { within as parts } from '../lang/interpret/walk.ts'
 import type { TExpr, TFn, Type } from '../lang/typed.ts'
-import { atom, type Code, calling, hugging, textOf, prec, parenthesise } from './code.ts'
+import { atom, type Code, calling, hugging, parenthesise, prec, textOf } from './code.ts'
 import { emitCollection } from './collections.ts'
 import type { Body } from './file.ts'
 import { type Doc, group, indent, join, line, record } from './layout.ts'
@@ -159,7 +159,8 @@ function emitIs(expr: TExpr & { kind: 'is' }, body: Body, negated: boolean): Cod
   const tests = testsOf(expr.pattern, text ?? 'it')
   const [only] = tests
   if (only === undefined) return atom(String(!negated))
-  const not = (code: Code): Code => (negated ? { doc: ['!', parenthesise(code, prec.unary)], precedence: prec.unary } : code)
+  const not = (code: Code): Code =>
+    negated ? { doc: ['!', parenthesise(code, prec.unary)], precedence: prec.unary } : code
   if (tests.length > 1) {
     return not(
       text === undefined

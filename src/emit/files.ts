@@ -1,12 +1,12 @@
 import type { TProgram } from '../lang/typed.ts'
-import { emitIndex, emitModule, generated } from './module.ts'
+import { emitIndex, emitModule, generatedModules } from './module.ts'
 import { emitPage, pageNames } from './page.ts'
 import type { Project } from './specifier.ts'
 
 /** The contents of gen/, by relative path. The output is deterministic. */
 export function generatedFiles(program: TProgram, project?: Project): Map<string, string> {
   const files = new Map<string, string>()
-  for (const module of generated(program, project))
+  for (const module of generatedModules(program, project))
     files.set(`${module.name}.ts`, emitModule(module, program, { types: true, project }))
   if (!project) files.set('index.ts', emitIndex(program))
   for (const { machine, name } of pageNames(program)) files.set(`${name}.md`, emitPage(machine))

@@ -14,9 +14,9 @@ import { documented, emitFn } from './functions.ts'
 import { block, bracketed, type Doc, hard, lines, print, record } from './layout.ts'
 import { emitMachine, nameMachine } from './machine.ts'
 import { quoted } from './names.ts'
-import { isValueFunction, reaches } from './value-functions.ts'
 import type { Project } from './specifier.ts'
 import { comment, shapeConstants, shapeDoc, typeDeclarations, typeText } from './types.ts'
+import { isValueFunction, reaches } from './value-functions.ts'
 
 /** The first line of a generated file. */
 export function banner(from: string): string {
@@ -24,7 +24,7 @@ export function banner(from: string): string {
 }
 
 /** The modules that have something to generate: types, constants, functions or machines; in a project also stacks. */
-export function generated(program: TProgram, project?: Project): TModule[] {
+export function generatedModules(program: TProgram, project?: Project): TModule[] {
   const parts = (one: TModule) => [
     one.types,
     one.consts,
@@ -121,7 +121,7 @@ function wholeFile(file: File, types: readonly Doc[], parts: readonly Doc[]): Do
 
 /** The text of gen/index.ts, which maps the name of each machine to a function that imports it. */
 export function emitIndex(program: TProgram): string {
-  const modules = generated(program)
+  const modules = generatedModules(program)
   const all = modules.flatMap(module => module.machines.map(({ name }) => ({ name, module: module.name })))
   return [
     `// ${banner('spec/')}`,

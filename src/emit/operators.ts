@@ -1,7 +1,7 @@
 import { isPlain } from '../core/shape.ts'
 import type { TExpr, TOp, Type } from '../lang/typed.ts'
 import { isExact } from './bounds.ts'
-import { type Code, calling, prec, parenthesise } from './code.ts'
+import { type Code, calling, parenthesise, prec } from './code.ts'
 import { arrayOf, type ListComprehension, splitProjection } from './collections.ts'
 import { emitExpr, position, typeArgs } from './expr.ts'
 import type { Body } from './file.ts'
@@ -73,7 +73,9 @@ export function emitBinary(expr: Binary, body: Body): Code {
       return infix('||', prec.or, { doc: ['!', parenthesise(left, prec.unary)], precedence: prec.unary }, right)
     case 'inSet':
     case 'notInSet':
-      return isPrimitiveSetLiteral(expr.right) ? among(expr, expr.right, left, body) : membership(expr.op === 'inSet', left, right, body)
+      return isPrimitiveSetLiteral(expr.right)
+        ? among(expr, expr.right, left, body)
+        : membership(expr.op === 'inSet', left, right, body)
     case 'inMap':
     case 'notInMap':
       return membership(expr.op === 'inMap', left, right, body)

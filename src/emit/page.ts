@@ -152,7 +152,8 @@ function messagesAndSignals(machine: TMachine): string[] {
     )
     return shapes.filter((shape, i) => shapes.indexOf(shape) === i)
   }
-  const rows = (direction: string, shapes: readonly RecordShape[]) => shapes.map(shape => [direction, code(signature(shape))])
+  const rows = (direction: string, shapes: readonly RecordShape[]) =>
+    shapes.map(shape => [direction, code(signature(shape))])
   const all = [
     ...rows('receives', inputShapes('message')),
     ...rows('sends', machine.sends),

@@ -21,7 +21,8 @@ export function emitReact(machine: TMachine, file: File, names: MachineNames): D
   const phase = machine.phases.length > 0
   const cases = entries(machine, file).map((entry): Doc => {
     const [only] = entry.arms
-    const reaction = entry.arms.length === 1 && only ? only.reaction : byPhase(entry, [match, chosen(names.phase), '(phase)'])
+    const reaction =
+      entry.arms.length === 1 && only ? only.reaction : byPhase(entry, [match, chosen(names.phase), '(phase)'])
     return [hard, `.with(${quoted(entry.name)}, () => `, reaction, ')']
   })
   const known = cases.some(one => Array.isArray(one) && String(one[1]).startsWith(".with('start'"))
@@ -42,7 +43,9 @@ export function emitReact(machine: TMachine, file: File, names: MachineNames): D
 }
 
 function byPhase(entry: Entry, match: Doc): Doc {
-  const arms = entry.arms.map((arm): Doc => [hard, `.with(${arm.phases.map(quoted).join(', ')}, () => `, arm.reaction, ')'])
+  const arms = entry.arms.map(
+    (arm): Doc => [hard, `.with(${arm.phases.map(quoted).join(', ')}, () => `, arm.reaction, ')'],
+  )
   return [match, indent([...arms, hard, '.exhaustive()'])]
 }
 

@@ -1,7 +1,7 @@
 import { expressionsIn } from '../lang/interpret/walk.ts'
 import type { TBlock, TExpr, TStmt, TValue } from '../lang/typed.ts'
 import { emitAssign } from './assign.ts'
-import { type Code, calling, hugging, prec, parenthesise } from './code.ts'
+import { type Code, calling, hugging, parenthesise, prec } from './code.ts'
 import { itemsOf, slotsIn } from './collections.ts'
 import { emitExpr, emitTimer, position } from './expr.ts'
 import type { Body } from './file.ts'

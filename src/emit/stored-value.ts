@@ -1,7 +1,7 @@
 import { hasRange } from '../core/fits.ts'
 import type { Shape } from '../core/shape.ts'
 import type { TStmt, TValue, Type } from '../lang/typed.ts'
-import { type Code, calling, prec, parenthesise } from './code.ts'
+import { type Code, calling, parenthesise, prec } from './code.ts'
 import { emitExpr, position } from './expr.ts'
 import type { Body } from './file.ts'
 import type { Doc } from './layout.ts'
@@ -30,7 +30,13 @@ export function widened(value: TValue, code: Code, type: Type, body: Body): Doc 
 }
 
 /** Checks that a value that is stored or output lies within the ranges of its type. */
-export function rangeChecked(type: Type, value: Doc, stmt: { readonly span: TStmt['span'] }, body: Body, expr?: TValue): Doc {
+export function rangeChecked(
+  type: Type,
+  value: Doc,
+  stmt: { readonly span: TStmt['span'] },
+  body: Body,
+  expr?: TValue,
+): Doc {
   if (type.kind === 'view' || !hasRange(type)) return value
   const { file } = body
   if (type.kind === 'int' && type.min !== undefined && type.max !== undefined) {

@@ -49,7 +49,10 @@ function caseTypes(file: File, shape: EnumShape): string[] {
 
 /** `/** … *​/` above a declaration. */
 export function comment(text: readonly string[], position?: string): Doc[] {
-  const all = [...text.map(one => one.trim().replaceAll('*/', '* /')), ...(position && text.length === 0 ? [position] : [])]
+  const all = [
+    ...text.map(one => one.trim().replaceAll('*/', '* /')),
+    ...(position && text.length === 0 ? [position] : []),
+  ]
   const last = all.at(-1)
   if (position && text.length > 0 && last !== undefined) {
     if (last.length + position.length < 105) all[all.length - 1] = `${last} (${position})`
@@ -191,7 +194,12 @@ function shapeBody(file: File, shape: Shape, lazy: boolean): Doc {
     case 'map':
       return record([kind, ['key: ', shapeDoc(file, shape.key)], ['of: ', shapeDoc(file, shape.of)]])
     case 'record':
-      return record([kind, `name: ${quoted(shape.name)}`, `tag: ${shape.tag}`, lazyMember('fields', fieldsOf(shape.fields))])
+      return record([
+        kind,
+        `name: ${quoted(shape.name)}`,
+        `tag: ${shape.tag}`,
+        lazyMember('fields', fieldsOf(shape.fields)),
+      ])
     case 'enum': {
       const cases = shape.cases.map(one => record([`name: ${quoted(one.name)}`, ['fields: ', fieldsOf(one.fields)]]))
       return record([kind, `name: ${quoted(shape.name)}`, lazyMember('cases', bracketed('[', cases, ']'))])

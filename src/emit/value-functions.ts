@@ -10,7 +10,11 @@ export function isValueFunction(fn: TFn): boolean {
 }
 
 /** Whether a function, or one that it calls transitively, satisfies `predicate` or contains an expression of one of these kinds. */
-export function reaches(fn: TFn, kinds: readonly TExpr['kind'][], predicate: (one: TFn) => boolean = () => false): boolean {
+export function reaches(
+  fn: TFn,
+  kinds: readonly TExpr['kind'][],
+  predicate: (one: TFn) => boolean = () => false,
+): boolean {
   const seen = new Set<TFn>([fn])
   for (const one of seen) {
     if (predicate(one)) return true

@@ -1,6 +1,6 @@
 import type { Span } from '../core/diagnostic.ts'
 import type { ConfKey, ConfSection } from './conf-tree.ts'
-import { mostNodes } from './nodelist-options.ts'
+import { maxNodes } from './nodelist-options.ts'
 import { wholeNumber } from './value-kinds.ts'
 
 /** A corosync 2 configuration, translated to the equivalent tree for corosync 3. */
@@ -29,7 +29,7 @@ export function fromCorosync2(root: ConfSection): Translated | undefined {
   if (root.sections.some(one => one.name === 'nodelist')) return { root: { ...root, sections } }
   const votes = keys.findLast(one => one.name === 'expected_votes')
   const count = (wholeNumber(votes?.value ?? '') ?? 0) / (wholeNumber(value('votes') ?? '') || 1)
-  if (!votes || !Number.isInteger(count) || count < 1 || count > mostNodes) return undefined
+  if (!votes || !Number.isInteger(count) || count < 1 || count > maxNodes) return undefined
   const at = votes.valueSpan
   const nodes = Array.from({ length: count }, (_, i) =>
     sectionAt(at, 'node', [

@@ -11,7 +11,7 @@ import { type Report, report as reportOn } from './report.ts'
 import { readSatellites, type SatellitesConf } from './satellite-options.ts'
 import type { Reader } from './totem-crypto.ts'
 import { readTotem, type TotemConf } from './totem-options.ts'
-import { rejectUnknownKeys, checkRoot } from './unknown-names.ts'
+import { checkRoot, rejectUnknownKeys } from './unknown-names.ts'
 import { nodelistWords, resourcesWords, rootWords, systemWords, uidgidWords, watchedWords } from './vocabulary.ts'
 
 export type { NodeConf } from './nodelist-options.ts'

@@ -6,7 +6,7 @@ import type { ConfSection } from './conf-tree.ts'
 import { type Context, type Options, options } from './options.ts'
 import type { Report } from './report.ts'
 import type { TotemConf } from './totem-options.ts'
-import { commentHint, shown, bareValue } from './value-kinds.ts'
+import { bareValue, commentHint, shown } from './value-kinds.ts'
 import { nodeWords } from './vocabulary.ts'
 
 /** One `node` section. */
@@ -29,7 +29,7 @@ export interface ListedNode {
 }
 
 /** corosync's PROCESSOR_COUNT_MAX. */
-export const mostNodes = 384
+export const maxNodes = 384
 
 /** knet counts hosts in 16 bits. */
 const knetIdLimit = 65_536
@@ -66,9 +66,9 @@ export function listNodes(sections: readonly ConfSection[], root: Span, context:
 /** Reports an error and returns true if there are more nodes than corosync supports. */
 export function exceedsNodeLimit(sections: readonly ConfSection[], report: Report): boolean {
   const listed = merged(sections)
-  const extra = listed[mostNodes]
+  const extra = listed[maxNodes]
   if (!extra) return false
-  const message = `there are ${listed.length} nodes, and corosync supports ${mostNodes} (PROCESSOR_COUNT_MAX)`
+  const message = `there are ${listed.length} nodes, and corosync supports ${maxNodes} (PROCESSOR_COUNT_MAX)`
   report.error('CF005', extra.span, message)
   return true
 }

@@ -10,13 +10,13 @@ export function isBzip2(head: Uint8Array): boolean {
 }
 
 /** The maximum compression ratio. The most repetitive CIBs reach about 200. */
-export const mostRatio = 1_000
+export const maxCompressionRatio = 1_000
 const alwaysAllowed = 2 ** 20
 
 /** Decompresses gzip or bzip2 data, and returns other bytes unchanged. Throws if the data is corrupt or expands beyond the limit. */
 export function unpacked(bytes: Uint8Array, limit: number): Uint8Array {
   if (!isGzip(bytes) && !isBzip2(bytes)) return bytes
-  const most = Math.min(limit, Math.max(alwaysAllowed, bytes.length * mostRatio))
+  const most = Math.min(limit, Math.max(alwaysAllowed, bytes.length * maxCompressionRatio))
   try {
     return isGzip(bytes) ? gunzipSync(bytes, { maxOutputLength: most }) : bunzip(bytes, most)
   } catch (error) {

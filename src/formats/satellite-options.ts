@@ -33,7 +33,7 @@ interface RingNodes {
   readonly nodes: readonly NodeConf[]
 }
 
-export const mostSatellites = 10_000
+export const maxSatellites = 10_000
 const defaultPort = 5420
 
 /** Returns `undefined` if there is no such section. An empty section allows satellites to be added by a reload. */
@@ -51,9 +51,9 @@ export function readSatellites(
   }
   const common = options('satellites', sections, satellitesWords, context)
   const listed = sections.flatMap(one => one.sections.filter(({ name }) => name === 'satellite'))
-  const extra = listed[mostSatellites]
+  const extra = listed[maxSatellites]
   if (extra) {
-    report.error('CF005', extra.nameSpan, `there are ${listed.length} satellites; the limit is ${mostSatellites}`)
+    report.error('CF005', extra.nameSpan, `there are ${listed.length} satellites; the limit is ${maxSatellites}`)
     return undefined
   }
   const capacities = capacitiesOf(ring, common.number('capacity'))

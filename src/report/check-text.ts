@@ -3,16 +3,16 @@ import type { Finding, Report } from '../explore/results/report.ts'
 import { firstStep } from '../explore/results/rootless.ts'
 
 /** The functions that colour terminal output. `plain` adds no colours. */
-export interface Ink {
+export interface Colours {
   readonly good: (text: string) => string
   readonly bad: (text: string) => string
   readonly dim: (text: string) => string
   readonly bold: (text: string) => string
 }
-export const plain: Ink = { good: text => text, bad: text => text, dim: text => text, bold: text => text }
+export const plain: Colours = { good: text => text, bad: text => text, dim: text => text, bold: text => text }
 
 /** The result of checking one model, as text for the terminal. */
-export function checkText(report: Report, cpuSeconds: number, ink: Ink = plain): string {
+export function checkText(report: Report, cpuSeconds: number, ink: Colours = plain): string {
   const mark = report.verdict === 'holds' ? ink.good('holds') : ink.bad(report.verdict)
   const counts = `${count(report.distinct)} distinct, ${count(report.generated)} generated, depth ${report.depth}, ${cpuSeconds.toFixed(2)} s CPU`
   const lines = [`${ink.bold(report.model)}  ${mark}  ${ink.dim(counts)}`]
@@ -49,7 +49,7 @@ function whenText({ length, path, leadIn = [] }: Finding): string {
 }
 
 /** A counterexample, step by step. */
-export function findingText(finding: Finding, ink: Ink): string[] {
+export function findingText(finding: Finding, ink: Colours): string[] {
   const title = `  ${ink.bad(finding.property)} ${finding.property === 'breach' ? '(a runtime error in the spec) occurs' : 'is violated'} ${whenText(finding)}:`
   const first = firstStep(finding)
   const steps = (finding.leadIn ?? finding.steps).flatMap((step, i) => [

@@ -1,11 +1,11 @@
 import type { Mutant } from '../lang/mutants.ts'
-import { type Ink, plain, wrapped } from './check-text.ts'
+import { type Colours, plain, wrapped } from './check-text.ts'
 
-export type Fate = 'killed' | 'survived' | 'looks equivalent' | 'undecided' | 'does not check'
+export type MutantStatus = 'killed' | 'survived' | 'looks equivalent' | 'undecided' | 'does not check'
 
 export interface Outcome {
   readonly mutant: Mutant
-  readonly fate: Fate
+  readonly fate: MutantStatus
   /** The model that detected the mutant, and its finding. */
   readonly by?: string
 }
@@ -16,9 +16,9 @@ interface NamedMutant {
 }
 
 /** The mutation score by operator, followed by every mutant that was not killed, with its line. */
-export function mutationText(results: readonly Outcome[], named: readonly NamedMutant[], ink: Ink = plain): string {
-  const fates: readonly Fate[] = ['killed', 'survived', 'looks equivalent', 'undecided']
-  const count = (fate: Fate, operator?: string) =>
+export function mutationText(results: readonly Outcome[], named: readonly NamedMutant[], ink: Colours = plain): string {
+  const fates: readonly MutantStatus[] = ['killed', 'survived', 'looks equivalent', 'undecided']
+  const count = (fate: MutantStatus, operator?: string) =>
     results.filter(one => one.fate === fate && (operator === undefined || one.mutant.operator === operator)).length
   const row = (name: string, operator?: string) =>
     `  ${name.padEnd(16)}${fates.map(fate => String(count(fate, operator)).padStart(fate.length + 2)).join('')}`
@@ -41,7 +41,7 @@ export function mutationText(results: readonly Outcome[], named: readonly NamedM
   ].join('\n')}\n`
 }
 
-function listed(fate: Fate, results: readonly Outcome[], ink: Ink): string[] {
+function listed(fate: MutantStatus, results: readonly Outcome[], ink: Colours): string[] {
   const found = results.filter(one => one.fate === fate)
   if (found.length === 0) return []
   const line = ({ mutant: { file, span, operator, from, to } }: Outcome) => {

@@ -1,7 +1,5 @@
 /** For each primitive, the nodes on which it is active, and the subset on which it is promoted. */
-type Placements = Readonly<
-  Record<string, { readonly on: readonly string[]; readonly promoted?: readonly string[] }>
->
+type Placements = Readonly<Record<string, { readonly on: readonly string[]; readonly promoted?: readonly string[] }>>
 
 export interface PlacementChange {
   readonly what: 'Start' | 'Stop' | 'Move' | 'Migrate' | 'Promote' | 'Demote' | 'Restart' | 'Reload'

@@ -85,7 +85,10 @@ function ruleOf({ rules, report }: Checked, property: string): string {
 }
 
 /** The result for a diagnostic from parsing the file. */
-function diagnosticResult({ file, report }: Checked, { severity, code, message: text, span, hint }: Diagnostic): object {
+function diagnosticResult(
+  { file, report }: Checked,
+  { severity, code, message: text, span, hint }: Diagnostic,
+): object {
   return {
     ruleId: code,
     level: severity,

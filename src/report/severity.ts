@@ -8,6 +8,6 @@ interface Found {
 }
 
 /** A comparator that puts the most severe finding first, and breaks ties by the number of steps. */
-export function graver(a: Found, b: Found): number {
+export function bySeverity(a: Found, b: Found): number {
   return ranks[a.severity] - ranks[b.severity] || a.schedule.length - b.schedule.length
 }

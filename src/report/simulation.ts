@@ -1,8 +1,8 @@
 import type { Simulation } from '../explore/search/simulate.ts'
-import { count, findingText, type Ink, plain } from './check-text.ts'
+import { type Colours, count, findingText, plain } from './check-text.ts'
 
 /** The result of random walks as text. `command` is the command line that reproduces them. */
-export function simulationText(one: Simulation, cpuSeconds: number, command: string, ink: Ink = plain): string {
+export function simulationText(one: Simulation, cpuSeconds: number, command: string, ink: Colours = plain): string {
   const verdict = one.found
     ? ink.bad('violated')
     : one.limit === undefined

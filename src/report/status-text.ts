@@ -107,17 +107,19 @@ function satelliteRows(satellites: NonNullable<Status['satellites']>): (readonly
 }
 
 /** The label for each standing of a process in a group with views. An active process holds state, so it is dirty. */
-export const processIs = { clean: 'clean', active: 'dirty', evicted: 'evicted', left: 'none' } as const
+export const standingLabels = { clean: 'clean', active: 'dirty', evicted: 'evicted', left: 'none' } as const
 
 function viewRows(views: ViewStatus): (readonly [string, string])[] {
   const { group, phase, reason, standing, view, reports, waitsFor } = views
   const named = (one: { readonly lineage: string; readonly generation: number }) =>
     `view ${one.generation} of lineage ${one.lineage}`
-  const dirty = reports.map(one => `${one.node} ${processIs[one.standing]}${one.view ? `, ${named(one.view)}` : ''}`)
+  const dirty = reports.map(
+    one => `${one.node} ${standingLabels[one.standing]}${one.view ? `, ${named(one.view)}` : ''}`,
+  )
   return [
     ['group with views', group],
     ['group state', reason === undefined ? phase : `${phase}: ${reason}`],
-    ['local process', processIs[standing]],
+    ['local process', standingLabels[standing]],
     ...(view ? [['last local view', `${named(view)}, of ${view.members.join(' ')}`] as const] : []),
     ...dirty.map(line => ['reported by node', line] as const),
     ...(waitsFor.length > 0 ? [['waits for', waitsFor.join(' ')] as const] : []),

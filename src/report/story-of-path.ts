@@ -4,7 +4,7 @@ import { changesOf, textOf } from '../explore/results/step-text.ts'
 import type { Locals } from '../explore/state/locals.ts'
 import { actionKinds } from '../explore/world/actions.ts'
 import type { Space } from '../explore/world/space.ts'
-import type { NodePicture, Story, StoryStep } from './story.ts'
+import type { NodeSnapshot, Story, StoryStep } from './story.ts'
 
 /** Replays the path of a counterexample and records it as a story. */
 export function storyOfPath(space: Space, finding: Finding): Story {
@@ -57,7 +57,7 @@ function nameOf({ model }: Space, kind: number, arg: number): string {
   return act === 'run' ? 'operator' : (act ?? name)
 }
 
-function snapshotOf(locals: Locals, local: number): NodePicture {
+function snapshotOf(locals: Locals, local: number): NodeSnapshot {
   const { up, state } = locals.states.at(local)
   const { machines } = locals.node.stack
   const fields = machines.flatMap((machine, m) =>

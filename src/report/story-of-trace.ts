@@ -2,13 +2,13 @@ import { changedTo } from '../trace/events.ts'
 import type { Event, Header } from '../trace/format.ts'
 import type { Json } from '../trace/values.ts'
 import { withoutCib } from '../trace/without-cib.ts'
-import type { NodePicture, Story, StoryStep } from './story.ts'
+import type { NodeSnapshot, Story, StoryStep } from './story.ts'
 
 /** Converts an ordered list of trace events to a story. `headers` describe the process starts that recorded them. */
 export function storyOfTrace(title: string, headers: readonly Header[], events: readonly Event[]): Story {
   const nodes = [...new Set(headers.map(one => one.node))].sort((a, b) => a - b)
   const indexOf = (id: number) => nodes.indexOf(id)
-  const pictures: NodePicture[] = nodes.map(() => ({ up: false, phase: '', fields: {} }))
+  const pictures: NodeSnapshot[] = nodes.map(() => ({ up: false, phase: '', fields: {} }))
   /** The current field values of each node, in the trace's JSON encoding. */
   const values = nodes.map(() => new Map<string, Json>())
   /** The steps that sent each message in flight, keyed by sender, receiver and content. */
@@ -18,7 +18,7 @@ export function storyOfTrace(title: string, headers: readonly Header[], events: 
     const event = hasCib ? withoutCib(recorded) : recorded
     const at = indexOf(event.node)
     const { input } = event
-    const before = pictures[at] as NodePicture
+    const before = pictures[at] as NodeSnapshot
     const after = snapshotAfter(before, event, values[at] as Map<string, Json>)
     pictures[at] = after
     const takes = input.kind === 'message' ? takeMessage(inFlight, indexOf(input.from), at, input.message) : undefined
@@ -75,7 +75,7 @@ function takeMessage(inFlight: Map<string, number[]>, from: number, to: number, 
   return { sent: known.shift() ?? -1, from, to, name: text }
 }
 
-function snapshotAfter(before: NodePicture, { input, changed }: Event, values: Map<string, Json>): NodePicture {
+function snapshotAfter(before: NodeSnapshot, { input, changed }: Event, values: Map<string, Json>): NodeSnapshot {
   if (input.kind === 'start') values.clear()
   const fields: Record<string, string> = { ...(input.kind === 'start' ? {} : before.fields) }
   let { phase } = before
@@ -89,7 +89,7 @@ function snapshotAfter(before: NodePicture, { input, changed }: Event, values: M
   return { up: input.kind !== 'stop', phase, fields }
 }
 
-function changesOf(before: NodePicture, after: NodePicture): string[] {
+function changesOf(before: NodeSnapshot, after: NodeSnapshot): string[] {
   const names = [...new Set([...Object.keys(before.fields), ...Object.keys(after.fields)])]
   const fields = names.flatMap(one => {
     const [was, is] = [before.fields[one], after.fields[one]]

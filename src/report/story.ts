@@ -12,7 +12,7 @@ export interface Story {
   /** The index of the step at which the cycle of a liveness counterexample begins. */
   readonly loop?: number
   /** The state of each node before the first step. */
-  readonly start: readonly NodePicture[]
+  readonly start: readonly NodeSnapshot[]
 }
 
 export interface StoryStep {
@@ -27,14 +27,14 @@ export interface StoryStep {
   /** The messages that the step sends, each with the index of its receiver. */
   readonly sends: readonly { readonly to: number; readonly name: string }[]
   /** The new states of the nodes that changed, with their indices. */
-  readonly pictures: readonly (NodePicture & { readonly node: number })[]
+  readonly pictures: readonly (NodeSnapshot & { readonly node: number })[]
   /** A description of the partitions, cut links and paused nodes after the step. It is empty if there are none. */
   readonly network: string
   /** The timestamp in milliseconds, in a recorded trace. */
   readonly time?: number
 }
 
-export interface NodePicture {
+export interface NodeSnapshot {
   readonly up: boolean
   /** The phase of the first machine that has phases. */
   readonly phase: string

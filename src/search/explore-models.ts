@@ -10,7 +10,7 @@ import { type Limits, noLimits, type Progress, type Report, type SavedSearch } f
 import { depthFirst } from '../explore/search/depth.ts'
 import { defaultSearchOptions, exploring, type SearchOptions } from '../explore/search/search.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
-import { count, type Ink, plain } from '../report/check-text.ts'
+import { type Colours, count, plain } from '../report/check-text.ts'
 import { writeCheckpoint } from './checkpoint-file.ts'
 import { compileLate } from './compile-late.ts'
 import { defaultMemoryLimit, drive, type Interrupt, interruptible, stopCondition } from './drive.ts'
@@ -226,7 +226,7 @@ function emptyReport(model: string): Report {
 }
 
 /** Uses colours only on a terminal. Open MPI gives a rank a pseudo-terminal wherever its output goes. */
-export function ink(): Ink {
+export function ink(): Colours {
   return pc.isColorSupported && process.stdout.isTTY && process.env.OMPI_COMM_WORLD_RANK === undefined
     ? { good: pc.green, bad: pc.red, dim: pc.dim, bold: pc.bold }
     : plain

@@ -1,7 +1,7 @@
 import { Breach } from '../core/machine.ts'
 import type { Node } from '../core/stack.ts'
 import type { Value } from '../core/value.ts'
-import type { Unsuitable } from './events.ts'
+import type { EventMismatch } from './events.ts'
 import type { TraceInput } from './format.ts'
 import { decode, encode, show } from './values.ts'
 
@@ -18,7 +18,7 @@ export function encodeConfigure({ stack }: Node, machine: string, fields: Readon
 }
 
 /** Returns the node with the change applied, or the reason why the change is invalid. */
-export function reconfigured(node: Node, input: Configure): Node | Unsuitable {
+export function reconfigured(node: Node, input: Configure): Node | EventMismatch {
   const at = node.stack.machines.findIndex(one => one.name === input.machine)
   const machine = node.stack.machines[at]
   if (!machine) return { path: ['input', 'machine'], why: `${node.stack.name} has no machine ${show(input.machine)}` }

@@ -4,10 +4,10 @@ import type { NodeStep, Stack } from '../core/stack.ts'
 import { textOf } from './values.ts'
 
 /** Called for each sent message, with its shape and its JSON text. */
-export type Noted = (shape: RecordShape, message: Named, text: string) => void
+export type MessageObserver = (shape: RecordShape, message: Named, text: string) => void
 
 /** Equals `JSON.stringify(encodeEffects(stack, effects))`, but builds no intermediate JSON value. */
-export function effectsText(stack: Stack, effects: NodeStep['effects'], note?: Noted): string {
+export function effectsText(stack: Stack, effects: NodeStep['effects'], note?: MessageObserver): string {
   let text = '['
   for (let i = 0; i < effects.length; i++) {
     const { machine, effect } = effects[i] as NodeStep['effects'][number]
@@ -16,7 +16,11 @@ export function effectsText(stack: Stack, effects: NodeStep['effects'], note?: N
   return `${text}]`
 }
 
-function effectText({ name, sends, emits, timers }: MachineShapes, effect: Effect, note: Noted | undefined): string {
+function effectText(
+  { name, sends, emits, timers }: MachineShapes,
+  effect: Effect,
+  note: MessageObserver | undefined,
+): string {
   switch (effect.kind) {
     case 'send': {
       const shape = shapeOf(sends, effect.message.kind)

@@ -6,7 +6,7 @@ import type { TraceEffect, TraceInput, TraceTimed } from './format.ts'
 import { decode, encode, type Json, type JsonPath, show } from './values.ts'
 
 /** Why an event does not fit the stack that should have produced it; `path` leads down from the event. */
-export interface Unsuitable {
+export interface EventMismatch {
   readonly path: JsonPath
   readonly why: string
 }
@@ -50,7 +50,7 @@ export function encodeInput(stack: Stack, { input, machine }: OutsideInput): Tra
 }
 
 /** Decodes the input of an event. The caller must handle `configure` and `stop`, which are not inputs of a machine. */
-export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Unsuitable {
+export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | EventMismatch {
   switch (input.kind) {
     case 'message': {
       const shape = find(stack, machine => machine.receives, kindOf(input.message))
@@ -138,7 +138,7 @@ const isDurable = (field: StateField) => field.durable
 export function decodeKept(
   stack: Stack,
   kept: Readonly<Record<string, Readonly<Record<string, Json>>>>,
-): NodeState | Unsuitable {
+): NodeState | EventMismatch {
   const states: MachineState[] = []
   for (const machine of stack.machines) {
     const state: Record<string, unknown> = {}
@@ -288,7 +288,7 @@ function kindOf(json: Json): unknown {
     : undefined
 }
 
-function unknownKind(path: JsonPath, why: string, json: Json): Unsuitable {
+function unknownKind(path: JsonPath, why: string, json: Json): EventMismatch {
   return { path, why: `${why} ${show(kindOf(json))}` }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { beginLife } from '../../conformance/checker/traces/life.ts'
+import { beginIncarnation } from '../../conformance/checker/traces/incarnation.ts'
 import type { Stack } from '../core/stack.ts'
 import { rec, setOf } from '../core/value.ts'
 import { createHost } from '../runtime/host/host.ts'
@@ -43,7 +43,7 @@ describe('a machine that queries the remaining time of a timer', () => {
     expect(lines.at(-1)).toContain('"left":[{"machine":"Ticket","timer":{"kind":"expires"},"ms":3500}]')
     const [header, ...events] = lines.map(line => JSON.parse(line))
     const read = (stack: Stack, event: Event) => decodeInput(stack, event.input)
-    const life = beginLife({ header: header as Header, node }, undefined, {
+    const life = beginIncarnation({ header: header as Header, node }, undefined, {
       note: () => undefined,
       see: read,
       take: read,

@@ -5,7 +5,7 @@ import { Ajv } from 'ajv'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { misformed } from './envelope.ts'
-import { firstError, placeOf } from './json-place.ts'
+import { firstError, offsetOf } from './json-offset.ts'
 import { readTrace } from './read.ts'
 
 let folder: string
@@ -148,7 +148,7 @@ describe('offsets in JSON texts', () => {
         const text = JSON.stringify(json, null, indent)
         expect(firstError(text)).toBe(text.length)
         visit(json, [], (value, way) => {
-          const rest = text.slice(placeOf(text, way))
+          const rest = text.slice(offsetOf(text, way))
           const own = JSON.stringify(value, null, indent).slice(0, 1)
           expect(rest.startsWith(own)).toBe(true)
         })

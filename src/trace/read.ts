@@ -3,20 +3,20 @@ import { closeSync, openSync, readSync } from 'node:fs'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import { misformed } from './envelope.ts'
 import { type Event, formatVersion, type Header, longestLine } from './format.ts'
-import { firstError, placeOf } from './json-place.ts'
+import { firstError, offsetOf } from './json-offset.ts'
 import type { JsonPath } from './values.ts'
 import { WrittenEvent } from './written.ts'
 
 /** One parsed line of a trace. `at` includes the line's text, so that a later error can be shown in context. */
 export type Line =
-  | { readonly kind: 'header'; readonly header: Header; readonly at: LinePlace }
-  | { readonly kind: 'event'; readonly event: Event; readonly at: LinePlace }
+  | { readonly kind: 'header'; readonly header: Header; readonly at: LineLocation }
+  | { readonly kind: 'event'; readonly event: Event; readonly at: LineLocation }
   /** The last line of an incarnation, truncated by a crash. */
-  | { readonly kind: 'torn'; readonly at: LinePlace }
+  | { readonly kind: 'torn'; readonly at: LineLocation }
   /** The file is invalid from here on. No further line follows. */
   | { readonly kind: 'problem'; readonly diagnostic: Diagnostic }
 
-export interface LinePlace {
+export interface LineLocation {
   readonly file: string
   /** From 1. */
   readonly line: number
@@ -24,7 +24,7 @@ export interface LinePlace {
 }
 
 /** A line as a byte range in a block of the file. Its text is decoded on demand. */
-class RawLine implements LinePlace {
+class RawLine implements LineLocation {
   readonly file: string
   readonly line: number
   readonly bytes: Buffer
@@ -51,7 +51,7 @@ class RawLine implements LinePlace {
  */
 export function* readTrace(file: string): Generator<Line> {
   const seenNodes = new Set<number>()
-  let torn: { at: LinePlace; diagnostic: Diagnostic } | undefined
+  let torn: { at: LineLocation; diagnostic: Diagnostic } | undefined
   let sawLine = false
   for (const raw of rawLines(file)) {
     if ('severity' in raw) return yield { kind: 'problem', diagnostic: raw }
@@ -87,7 +87,7 @@ function lineOf(raw: RawLine): Line {
   return event ? { kind: 'event', event, at: raw } : parseLine({ file: raw.file, line: raw.line, text: raw.text })
 }
 
-function parseLine(at: LinePlace): Line {
+function parseLine(at: LineLocation): Line {
   let json: unknown
   try {
     json = JSON.parse(at.text)
@@ -108,11 +108,11 @@ function parseLine(at: LinePlace): Line {
 }
 
 /** A diagnostic at the member of a line's JSON that `path` leads to. */
-export function problemAt(at: LinePlace, code: string, path: JsonPath, message: string): Diagnostic {
-  return diagnostic(at, code, placeOf(at.text, path), message)
+export function problemAt(at: LineLocation, code: string, path: JsonPath, message: string): Diagnostic {
+  return diagnostic(at, code, offsetOf(at.text, path), message)
 }
 
-function diagnostic(at: LinePlace, code: string, offset: number, message: string): Diagnostic {
+function diagnostic(at: LineLocation, code: string, offset: number, message: string): Diagnostic {
   const span = { start: offset, end: offset + 1, line: at.line, column: offset + 1 }
   return { severity: 'error', code, message, file: at.file, span }
 }

@@ -1,7 +1,7 @@
 import type { AnyMachine, MachineState } from '../core/machine.ts'
 import type { NodeState, Stack } from '../core/stack.ts'
 import { setOf, type Value } from '../core/value.ts'
-import { encodeField, type Unsuitable } from './events.ts'
+import { type EventMismatch, encodeField } from './events.ts'
 import type { Resumption } from './format.ts'
 import { decode, type Json, show } from './values.ts'
 
@@ -13,7 +13,7 @@ export function encodeSnapshot({ machines }: Stack, state: NodeState): Resumptio
 }
 
 /** The path of an error is relative to the header. */
-export function decodeSnapshot({ machines }: Stack, snapshot: Resumption['state']): NodeState | Unsuitable {
+export function decodeSnapshot({ machines }: Stack, snapshot: Resumption['state']): NodeState | EventMismatch {
   const states: MachineState[] = []
   for (const machine of machines) {
     const state: Record<string, Value> = {}

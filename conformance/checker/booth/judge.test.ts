@@ -3,7 +3,7 @@ import { type BoothConf, readBoothConf } from '../../../src/formats/booth/booth-
 import { encodeDatagram } from '../../../src/runtime/tickets/wire.ts'
 import { generatedMachines } from '../../../src/specs/load.ts'
 import { reportCapture } from '../captures/report.ts'
-import { boothIn, judgeTickets } from './judge.ts'
+import { boothIn, checkTickets } from './judge.ts'
 
 const laws = (await generatedMachines(['TicketLaws'])).get('TicketLaws')
 
@@ -19,7 +19,7 @@ function renewal(owner: number, seconds: number) {
 
 test('a second owner is named while the lease of the first is valid, and not after it', () => {
   if (!laws) throw new Error('gen/ is empty')
-  const judged = (seconds: number) => judgeTickets(boothIn([...renewal(1, 0), ...renewal(2, seconds)]), laws)
+  const judged = (seconds: number) => checkTickets(boothIn([...renewal(1, 0), ...renewal(2, seconds)]), laws)
   expect(judged(5)).toMatchObject({ judgement: 'rejected', rejection: { law: 'oneOwner', node: 2 } })
   expect(judged(7)).toMatchObject({ judgement: 'accepted' })
 })
@@ -30,6 +30,6 @@ test('a booth.conf gives the lease and the names, and one of other members decid
     .conf as BoothConf
   const heard = boothIn([...renewal(1, 0), ...renewal(2, 7)])
   const members = conf.members.map((one, i) => ({ ...one, id: i + 1 }))
-  expect(reportCapture({ file: 'f', ...judgeTickets(heard, laws, { ...conf, members }) })).toContain('west owns it now')
-  expect(judgeTickets(heard, laws, conf).judgement).toBe('undetermined')
+  expect(reportCapture({ file: 'f', ...checkTickets(heard, laws, { ...conf, members }) })).toContain('west owns it now')
+  expect(checkTickets(heard, laws, conf).judgement).toBe('undetermined')
 })

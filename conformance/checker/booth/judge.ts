@@ -22,14 +22,15 @@ export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly 
 }
 
 /** Checks that no ticket has two owners at once. Without `conf`, the members and leases are inferred from the packets. */
-export function judgeTickets(all: readonly BoothPacket[], laws: AnyMachine, conf?: BoothConf): CaptureJudgement {
+export function checkTickets(all: readonly BoothPacket[], laws: AnyMachine, conf?: BoothConf): CaptureJudgement {
   const made = laws.configure(0, {})
   if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
   const context = { self: 0, config: made.config }
   const packets = all.filter(({ message }) => !conf || isConfigured(message, conf))
   const members = new Set<NodeId>(packets.map(one => one.message.from))
   const addresses: Record<NodeId, string> = Object.fromEntries(
-    conf?.members.map(one => [one.id, one.address]) ?? packets.map(one => [one.message.from, one.datagram.from.address]),
+    conf?.members.map(one => [one.id, one.address]) ??
+      packets.map(one => [one.message.from, one.datagram.from.address]),
   )
   const leases = conf ? new Map(conf.tickets.map(one => [one.name, one.manual ? 0 : one.expire])) : leasesIn(packets)
   const foreign = all.length - packets.length
@@ -37,7 +38,11 @@ export function judgeTickets(all: readonly BoothPacket[], laws: AnyMachine, conf
   const begin = packets[0]?.datagram.time ?? 0
   const states = new Map<string, ReturnType<AnyMachine['initial']>>()
   const coverage = (datagrams: number) => ({
-    datagrams, nodes: [...members].sort((a, b) => a - b), laws: laws.name, notes, addresses,
+    datagrams,
+    nodes: [...members].sort((a, b) => a - b),
+    laws: laws.name,
+    notes,
+    addresses,
   })
   if (packets.length === 0)
     return { judgement: 'undetermined', reasons: ['it contains no traffic of these booth members'], ...coverage(0) }
@@ -58,10 +63,16 @@ export function judgeTickets(all: readonly BoothPacket[], laws: AnyMachine, conf
     if (!broken) continue
     const site = laws.sites[broken.site]
     const rejection = {
-      packet: datagram.index, time: datagram.time, after, node: leader, kind: 'Heartbeat acknowledged', led: [],
+      packet: datagram.index,
+      time: datagram.time,
+      after,
+      node: leader,
+      kind: 'Heartbeat acknowledged',
+      led: [],
       way: `${datagram.from.address} to ${datagram.to.address}`,
       what: `the ticket ${ticket} has two owners: ${addresses[leader] ?? datagram.to.address} owns it now, and the lease of another site is still valid`,
-      law: broken.property, ...(site && { site }),
+      law: broken.property,
+      ...(site && { site }),
     }
     return { judgement: 'rejected', rejection, ...coverage(i) }
   }

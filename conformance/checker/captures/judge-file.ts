@@ -1,17 +1,17 @@
 import { type CaptureFault, emptyTally, readCapture } from '../../../src/formats/pcap.ts'
 import type { RingDatagram } from './decode.ts'
-import { type CaptureJudgement, judgeCapture, type WireLaws } from './judge.ts'
+import { type CaptureJudgement, checkCapture, type WireLaws } from './judge.ts'
 import { checkKnet } from './knet/check.ts'
 import { survey } from './knet/survey.ts'
 import { type Unwrapping, unwrap } from './knet/unwrap.ts'
 import { isMerged } from './merged.ts'
 
 /** Checks a capture file. If the way in which it was captured prevents a verdict, the result gives the cause and a remedy. */
-export function judgeFile(file: Uint8Array, laws: WireLaws, keys: readonly Uint8Array[] = []): CaptureJudgement {
+export function checkCaptureFile(file: Uint8Array, laws: WireLaws, keys: readonly Uint8Array[] = []): CaptureJudgement {
   const packets = emptyTally()
   const knet = survey(readCapture(file), keys)
   const datagrams = readCapture(file, packets)
-  const verdict = knet ? checkKnet(datagrams, knet, keys, laws) : judgeCapture(datagrams, laws)
+  const verdict = knet ? checkKnet(datagrams, knet, keys, laws) : checkCapture(datagrams, laws)
   if (verdict.judgement === 'rejected' && isMerged(readRing(file, keys, 'keep'))) return outOfOrder(verdict)
   return packets.cutOff > 0 ? withTruncation(verdict, packets.cutOff) : verdict
 }

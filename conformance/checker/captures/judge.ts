@@ -14,9 +14,9 @@ import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import type { TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
 import { type Laws, lawsOneByOne, noteBroken, sayBroken, stepper } from '../broken-laws.ts'
-import type { KnetStory } from './knet/story.ts'
+import { describeEndpoints, describeEvent, sender, subjectOf } from './describe.ts'
+import type { KnetTimeline } from './knet/timeline.ts'
 import { signalSource, type WireEvent } from './signals.ts'
-import { describeEvent, describeEndpoints, sender, subjectOf } from './describe.ts'
 
 /** The verdict on a capture. */
 export type CaptureJudgement =
@@ -38,7 +38,7 @@ export interface CaptureCoverage {
   readonly laws: string
   /** The checks that were skipped, with reasons. */
   readonly notes: readonly string[]
-  readonly knet?: KnetStory
+  readonly knet?: KnetTimeline
   /** The addresses of booth members, by id. */
   readonly addresses?: Readonly<Record<NodeId, string>>
 }
@@ -84,7 +84,7 @@ const maxReported = 6
  * Checks the datagrams of one capture up to the first violation, in one pass. Memory grows only with the number of nodes. Times count
  * from `since`, or from the first datagram.
  */
-export function judgeCapture(
+export function checkCapture(
   datagrams: Iterable<Datagram | CaptureFault>,
   { laws, evs }: WireLaws,
   since?: number,
@@ -114,7 +114,8 @@ export function judgeCapture(
 
   for (const datagram of datagrams) {
     if ('error' in datagram) {
-      if (!datagram.cutOff) return { judgement: 'undetermined', reasons: [describeDamage(datagram, checked)], ...coverage() }
+      if (!datagram.cutOff)
+        return { judgement: 'undetermined', reasons: [describeDamage(datagram, checked)], ...coverage() }
       missing = [`the rest: the file is ${datagram.error}, at offset ${datagram.offset}`]
       break
     }
@@ -122,7 +123,8 @@ export function judgeCapture(
     const event = toEvent(datagram)
     if (!event) continue
     const violation = take(event)
-    if (violation) return { judgement: 'rejected', rejection: rejectionOf(event, violation, recent, begin), ...coverage() }
+    if (violation)
+      return { judgement: 'rejected', rejection: rejectionOf(event, violation, recent, begin), ...coverage() }
     checked++
     nodes.add(event.at)
     recent[checked % maxRecent] = event
@@ -162,7 +164,12 @@ function contextOf(laws: AnyMachine): Context<unknown> {
 }
 
 /** The context is the recent datagrams with the same subject (see `subjectOf`). Consecutive copies are listed once. */
-function rejectionOf(event: WireEvent, broken: Violation, recent: readonly WireEvent[], begin: number): CaptureRejection {
+function rejectionOf(
+  event: WireEvent,
+  broken: Violation,
+  recent: readonly WireEvent[],
+  begin: number,
+): CaptureRejection {
   const { index, time } = event.datagram
   const subject = subjectOf(event)
   const related = recent

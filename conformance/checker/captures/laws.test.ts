@@ -4,7 +4,7 @@ import type { MachineState, Named } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { CommitToken, OrfToken } from '../../../src/formats/totem/packet.ts'
 import { loadSpecs, packageRoot, readSources } from '../../../src/specs/load.ts'
-import { judgeCapture, type WireLaws, wireLawsOf } from './judge.ts'
+import { checkCapture, type WireLaws, wireLawsOf } from './judge.ts'
 import { signalSource } from './signals.ts'
 import * as r from './testing/ring.ts'
 import { captured, capturedTwice, commit, formed, join, passedOn, plain, type Sent, token } from './testing/ring.ts'
@@ -74,18 +74,18 @@ const broken: readonly (readonly [law: string, before: readonly Sent[], last: Se
 
 describe('the laws of the wire', () => {
   test('accept a ring from its joins to a leave', () => {
-    const { judgement, datagrams, nodes, notes } = judgeCapture(captured(r.wholeRun), laws)
+    const { judgement, datagrams, nodes, notes } = checkCapture(captured(r.wholeRun), laws)
     expect([judgement, datagrams, nodes, notes]).toEqual(['accepted', r.wholeRun.length, [1, 2, 3], []])
   })
   test('accept it whichever packets are missing', () => {
     for (let from = 0; from < r.wholeRun.length; from++)
       for (const count of [1, 2, 5, 20]) {
         const some = r.wholeRun.filter((_, i) => i < from || i >= from + count)
-        expect([from, count, judgeCapture(captured(some), laws).judgement]).toEqual([from, count, 'accepted'])
+        expect([from, count, checkCapture(captured(some), laws).judgement]).toEqual([from, count, 'accepted'])
       }
   })
   test.each(broken)('%s is broken by the last packet, and by none before it', (law, before, last) => {
-    const judgement = judgeCapture(captured([...before, last]), laws)
+    const judgement = checkCapture(captured([...before, last]), laws)
     expect(judgement).toMatchObject({ judgement: 'rejected', rejection: { law, packet: before.length } })
   })
   test('each is broken by some test', () => {
@@ -97,7 +97,7 @@ describe('the laws of the wire', () => {
   })
   test('a router shows each packet twice, and the second is its arrival', () => {
     const twice = capturedTwice(r.wholeRun)
-    expect(judgeCapture(twice, laws).judgement).toBe('accepted')
+    expect(checkCapture(twice, laws).judgement).toBe('accepted')
     const { toEvent } = signalSource(laws.evs)
     const arrived = twice.flatMap(one => toEvent(one)?.signal.kind ?? []).filter(kind => kind.endsWith('Arrived'))
     const ofTokens = r.wholeRun.filter(({ packet }) => packet.kind === 'OrfToken').length
@@ -107,7 +107,9 @@ describe('the laws of the wire', () => {
   test('what arrives is what was sent', () => {
     const monitor = listener()
     for (const one of captured(formed)) monitor.feed(one)
-    const other = signalSource(laws.evs).toEvent(captured([token(12, 5)])[0] as never)?.signal as Named & { token: OrfToken }
+    const other = signalSource(laws.evs).toEvent(captured([token(12, 5)])[0] as never)?.signal as Named & {
+      token: OrfToken
+    }
     expect(monitor.take(rec({ kind: 'TokenArrived', token: other.token }) as Named, 2)).toEqual(['arrivesAsSent'])
   })
   test('a long-lived ring takes no more memory than a short-lived one', () => {

@@ -50,7 +50,10 @@ export function isMerged(datagrams: Iterable<Datagram | CaptureFault>): boolean 
     if (!before) {
       between.datagrams++
       known.set(id, { direction, highestHop, twice: false })
-    } else if (!before.twice && !(before.direction === 'in' && direction === 'out' && before.highestHop === highestHop)) {
+    } else if (
+      !before.twice &&
+      !(before.direction === 'in' && direction === 'out' && before.highestHop === highestHop)
+    ) {
       before.twice = true
       between.twice++
     }

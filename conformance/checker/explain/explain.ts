@@ -105,7 +105,11 @@ function explainAs(
     if (!arrived && sender !== undefined) nodeOf(sender)?.sends(message, receiver, datagram)
     // If the capture shows no arrivals, a message is assumed to arrive when it is sent. The search may still drop it.
     if (arrived !== showsArrivals) return
-    const arrival = { message, from: sender ?? 0, via: datagram.receiver === undefined ? undefined : datagram.to.address }
+    const arrival = {
+      message,
+      from: sender ?? 0,
+      via: datagram.receiver === undefined ? undefined : datagram.to.address,
+    }
     const known = datagram.receiver ?? addresses.get(datagram.to.address)
     if (known !== undefined) nodeOf(known)?.receives(arrival)
     else {

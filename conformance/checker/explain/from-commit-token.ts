@@ -2,7 +2,7 @@ import type { CommitToken, Entry, EvsState } from '../../../gen/evs.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { alter } from '../../../src/core/ops.ts'
 import { rec, same, setOf } from '../../../src/core/value.ts'
-import { type Shadow, step, type Hypothesis, hypothesisOf } from './shadow.ts'
+import { type Hypothesis, hypothesisOf, type Shadow, step } from './shadow.ts'
 
 /**
  * Reconstructs the state of a node whose start was not captured, from a commit token that it sends in the second rotation. That token

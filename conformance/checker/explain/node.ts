@@ -3,21 +3,21 @@ import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import type { RingDatagram } from '../captures/decode.ts'
 import { fromCommitToken } from './from-commit-token.ts'
 import { onOwnRing, withOwnMessages } from './own-ring.ts'
-import { explanations, fits, startHypotheses, type SearchContext, drained, nextOutgoing } from './search.ts'
+import { drained, explanations, fits, nextOutgoing, type SearchContext, startHypotheses } from './search.ts'
 import {
-  sameHypothesis,
   type Arrival,
   type Hidden,
   type HiddenKind,
+  type Hypothesis,
   hiddenKinds,
-  withHiddenStep,
+  hypothesisOf,
   type Implementation,
   type Observed,
   type Outgoing,
   type Shadow,
+  sameHypothesis,
   shadowOf,
-  type Hypothesis,
-  hypothesisOf,
+  withHiddenStep,
 } from './shadow.ts'
 
 /** A captured packet that the shadow cannot send. */
@@ -80,7 +80,12 @@ interface Frame {
  * Follows one node through a capture by a beam search over hypotheses, in bounded memory. After a packet that cannot be explained, the
  * shadow starts again at the next packet that reveals enough of the node's state.
  */
-export function explainer(machine: AnyMachine, node: NodeId, implementation: Implementation, onStop: (stop: Stop) => void): Explainer {
+export function explainer(
+  machine: AnyMachine,
+  node: NodeId,
+  implementation: Implementation,
+  onStop: (stop: Stop) => void,
+): Explainer {
   const shadow = shadowOf(machine, node, implementation)
   const arrivals: Arrival[] = []
   let discarded = 0
@@ -99,8 +104,18 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
 
   const arrivalAt = (position: number): Arrival | undefined => arrivals[position - discarded]
   /** The context of the first packet in `ahead`. */
-  const contextFor = (by: Shadow, ahead: readonly Observed[], before: Observed | undefined, stepLimit: number): SearchContext => ({
-    shadow: by, arrivalAt, oldest: discarded, ahead, before, until: by.steps + stepLimit,
+  const contextFor = (
+    by: Shadow,
+    ahead: readonly Observed[],
+    before: Observed | undefined,
+    stepLimit: number,
+  ): SearchContext => ({
+    shadow: by,
+    arrivalAt,
+    oldest: discarded,
+    ahead,
+    before,
+    until: by.steps + stepLimit,
   })
 
   function receives(one: Arrival): void {
@@ -120,7 +135,13 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
       return
     }
     const unicast = message.kind === 'Token' || message.kind === 'CommitToken'
-    const seen: Observed = { message, to: unicast ? to : undefined, datagram, copies: 1, arrivalCount: discarded + arrivals.length }
+    const seen: Observed = {
+      message,
+      to: unicast ? to : undefined,
+      datagram,
+      copies: 1,
+      arrivalCount: discarded + arrivals.length,
+    }
     last = { message, seen, to: new Set([address]) }
     waiting.push(seen)
     while (waiting.length > 1 && (waiting.length >= lookahead || !onlyMulticasts())) explainFirst()
@@ -218,7 +239,11 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
       for (const one of from) {
         const left = budget - (one.cost - least)
         if (left < 0) continue
-        for (const candidate of explanations(ctx, overKnet(seen) ? withOwnMessages(by, one, seen.message) : one, left)) {
+        for (const candidate of explanations(
+          ctx,
+          overKnet(seen) ? withOwnMessages(by, one, seen.message) : one,
+          left,
+        )) {
           if (found.length === 0) enough = Math.min(maxCost, budget + slack)
           if (!found.some(other => sameHypothesis(other, candidate))) found.push(candidate)
           if (found.length >= width) break

@@ -1,7 +1,7 @@
 import type { CommitToken, Join, MergeDetect } from '../../../gen/evs.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
-import { type Shadow, started, step, type Hypothesis } from './shadow.ts'
+import { type Hypothesis, type Shadow, started, step } from './shadow.ts'
 
 /** A node starts one number above the ring it had stored, and the ring that it then forms is four above that. */
 const fromStored = 5

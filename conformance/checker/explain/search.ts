@@ -4,19 +4,19 @@ import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
 import {
   type Arrival,
-  withHiddenStep,
+  type Hypothesis,
   leaving,
-  sendQueueOf,
-  queueing,
   type Observed,
   type Outgoing,
+  queueing,
   type Shadow,
-  withQueuesOf,
+  sendQueueOf,
   started,
   step,
   synchronised,
-  type Hypothesis,
   unknownBody,
+  withHiddenStep,
+  withQueuesOf,
   withSendQueue,
 } from './shadow.ts'
 
@@ -154,7 +154,11 @@ function* compared(ctx: SearchContext, hypothesis: Hypothesis, budget: number): 
   if (fits(first, ctx.ahead[0] as Observed)) yield { ...hypothesis, outgoing: rest, uncaptured: 0 }
   const stepCost = hypothesis.uncaptured > 0 ? 0 : costs.unseen
   if (budget < stepCost || hypothesis.uncaptured >= maxUncaptured) return
-  const next = withHiddenStep({ ...hypothesis, outgoing: rest, uncaptured: hypothesis.uncaptured + 1 }, 'unseen', stepCost)
+  const next = withHiddenStep(
+    { ...hypothesis, outgoing: rest, uncaptured: hypothesis.uncaptured + 1 },
+    'unseen',
+    stepCost,
+  )
   if (next) yield* explanations(ctx, next, budget - stepCost)
 }
 
@@ -211,7 +215,12 @@ function deliverLoopback(ctx: SearchContext, here: Hypothesis): Hypothesis | und
   const first = here.loopback[0]
   if (!first) return undefined
   const after = Math.max(first.after, here.taken)
-  return deliver(ctx, { ...here, loopback: here.loopback.slice(1) }, { message: first.message, from: ctx.shadow.self }, after)
+  return deliver(
+    ctx,
+    { ...here, loopback: here.loopback.slice(1) },
+    { message: first.message, from: ctx.shadow.self },
+    after,
+  )
 }
 
 /** Delivers the next arrival, if one precedes the observed packet. */
@@ -237,7 +246,12 @@ function deliverOtherLinks(ctx: SearchContext, from: Hypothesis): Hypothesis | u
   return here === from ? undefined : here
 }
 
-function deliver(ctx: SearchContext, here: Hypothesis, { message, from }: Omit<Arrival, 'via'>, after: number): Hypothesis | undefined {
+function deliver(
+  ctx: SearchContext,
+  here: Hypothesis,
+  { message, from }: Omit<Arrival, 'via'>,
+  after: number,
+): Hypothesis | undefined {
   if (message.kind === 'Token') return deliverToken(ctx, here, message as unknown as Token, from, after)
   return step(ctx.shadow, here, { kind: 'message', message, from }, after)
 }
@@ -246,7 +260,13 @@ function deliver(ctx: SearchContext, here: Hypothesis, { message, from }: Omit<A
  * Delivers a token, after inferring the send queue. Its first messages are the multicasts that the node is observed to send next, and its
  * length follows from the backlog field of the token that the node forwards.
  */
-function deliverToken(ctx: SearchContext, here: Hypothesis, token: Token, from: NodeId, after: number): Hypothesis | undefined {
+function deliverToken(
+  ctx: SearchContext,
+  here: Hypothesis,
+  token: Token,
+  from: NodeId,
+  after: number,
+): Hypothesis | undefined {
   const { shadow } = ctx
   const { state } = here
   const input = { kind: 'message', message: token as unknown as Named, from } as const
@@ -369,7 +389,12 @@ function bursts(left: number): number[] {
 const maxEarly = 24
 
 /** Yields the possible starts of a node. Its socket opens before it sends anything, so it may still read some earlier arrivals. */
-export function* startHypotheses(shadow: Shadow, before: Hypothesis, arrivalCount: number, stored: number): Generator<Hypothesis> {
+export function* startHypotheses(
+  shadow: Shadow,
+  before: Hypothesis,
+  arrivalCount: number,
+  stored: number,
+): Generator<Hypothesis> {
   for (let early = 0; early <= Math.min(maxEarly, arrivalCount); early++) {
     const start = started(shadow, { ...before, taken: arrivalCount - early }, stored, arrivalCount)
     const one = early === 0 ? start : withHiddenStep(start, 'early', costs.early, early)

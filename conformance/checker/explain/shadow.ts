@@ -103,7 +103,17 @@ export function shadowOf(machine: AnyMachine, self: NodeId, implementation: Impl
 }
 
 export function hypothesisOf(state: EvsState, ordinalKnown: boolean): Hypothesis {
-  return { state, taken: 0, takenEarly: [], loopback: [], outgoing: [], uncaptured: 0, ordinalKnown, cost: 0, hidden: {} }
+  return {
+    state,
+    taken: 0,
+    takenEarly: [],
+    loopback: [],
+    outgoing: [],
+    uncaptured: 0,
+    ordinalKnown,
+    cost: 0,
+    hidden: {},
+  }
 }
 
 /** Starts the node with this stored ring sequence number, and discards its pending messages. */
@@ -126,11 +136,17 @@ export function step(shadow: Shadow, before: Hypothesis, input: Input, after: nu
       const { message, to } = effect
       if (to.has(self)) loopback.push({ message, after })
       if (to.size > 1) outgoing.push({ message, to: undefined })
-      else if (!to.has(self)) outgoing.push({ message, to: message.kind === 'Join' ? undefined : (to.items[0] as NodeId) })
+      else if (!to.has(self))
+        outgoing.push({ message, to: message.kind === 'Join' ? undefined : (to.items[0] as NodeId) })
     }
     // Return the same object if nothing changed, so that callers can compare by identity.
     if (loopback.length === 0 && outgoing.length === 0) return same(state, before.state) ? before : { ...before, state }
-    return { ...before, state, loopback: appended(before.loopback, loopback), outgoing: appended(before.outgoing, outgoing) }
+    return {
+      ...before,
+      state,
+      loopback: appended(before.loopback, loopback),
+      outgoing: appended(before.outgoing, outgoing),
+    }
   } catch (error) {
     if (error instanceof Breach) return undefined
     throw error
@@ -144,7 +160,12 @@ function appended<T>(old: readonly T[], more: readonly T[]): readonly T[] {
 }
 
 /** Records a hidden step and adds its cost. */
-export function withHiddenStep(hypothesis: Hypothesis | undefined, kind: HiddenKind, stepCost: number, times = 1): Hypothesis | undefined {
+export function withHiddenStep(
+  hypothesis: Hypothesis | undefined,
+  kind: HiddenKind,
+  stepCost: number,
+  times = 1,
+): Hypothesis | undefined {
   if (!hypothesis) return undefined
   const hidden = { ...hypothesis.hidden, [kind]: (hypothesis.hidden[kind] ?? 0) + times }
   return { ...hypothesis, hidden, cost: hypothesis.cost + stepCost }
@@ -192,7 +213,9 @@ export function sameHypothesis(a: Hypothesis, b: Hypothesis): boolean {
     a.takenEarly.join() === b.takenEarly.join() &&
     same(a.state, b.state) &&
     a.loopback.length === b.loopback.length &&
-    a.loopback.every(({ message, after }, i) => after === b.loopback[i]?.after && same(message, b.loopback[i]?.message)) &&
+    a.loopback.every(
+      ({ message, after }, i) => after === b.loopback[i]?.after && same(message, b.loopback[i]?.message),
+    ) &&
     a.outgoing.length === b.outgoing.length &&
     a.outgoing.every(({ message, to }, i) => to === b.outgoing[i]?.to && same(message, b.outgoing[i]?.message))
   )

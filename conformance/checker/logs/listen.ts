@@ -1,7 +1,7 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { LogLine } from '../../../src/formats/corosync-log.ts'
-import { mostNodes } from '../../../src/formats/nodelist-options.ts'
+import { maxNodes } from '../../../src/formats/nodelist-options.ts'
 import { longestLine } from '../../../src/formats/text-lines.ts'
 import type { LoggedLine } from '../../../src/logs/lines.ts'
 import { olderWords } from './older-words.ts'
@@ -100,7 +100,7 @@ export function listener(): {
     if (parts && !ids && nodesOf(parts[3]?.replace(/ \d+$/, ''))) return 'cut off'
     if (!parts || !ids) return 'expected a list as in "Members[2]: 1 3"'
     const [name, total] = [parts[1] as ListName, Number(parts[2])]
-    if (total > mostNodes) return `corosync supports at most ${mostNodes} nodes`
+    if (total > maxNodes) return `corosync supports at most ${maxNodes} nodes`
     const before = open && open.name === name && open.total === total ? open.ids : []
     open = undefined
     // Not by what it says that it will be: by what came.

@@ -6,7 +6,7 @@ import { check } from '../../../src/lang/check.ts'
 import { evaluate } from '../../../src/lang/interpret/evaluate.ts'
 import type { World } from '../../../src/lang/interpret/frame.ts'
 import { usually } from '../../../src/testing/random.ts'
-import { compileConditions, type ConditionWorld } from './conditions.ts'
+import { type ConditionWorld, compileConditions } from './conditions.ts'
 
 const base = `
 type Mark = Even(of: int) | Odd

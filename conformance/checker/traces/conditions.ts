@@ -19,7 +19,11 @@ export interface ConditionWorld extends Omit<World, 'viewField' | 'viewConfig'> 
  * Compiles conditions to JavaScript, and returns them in the given order. They are evaluated at every event, and take a tenth of the
  * interpreter's time. They must not read configurations.
  */
-export function compileConditions(program: TProgram, all: readonly SourceCondition[], world: ConditionWorld): (() => unknown)[] {
+export function compileConditions(
+  program: TProgram,
+  all: readonly SourceCondition[],
+  world: ConditionWorld,
+): (() => unknown)[] {
   const module = (file: string) => [...program.modules.values()].find(one => one.file === file)?.name ?? ''
   const located = all.map(({ condition, file }) => ({ condition, module: module(file) }))
   const inModule = (name: string) => located.filter(one => one.module === name)

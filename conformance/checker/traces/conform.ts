@@ -7,7 +7,7 @@ import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import { type AnyMachine, Breach, type Context, type Named, type NodeId } from '../../../src/core/machine.ts'
 import type { Node, NodeState, Stack } from '../../../src/core/stack.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
-import { type LinePlace, problemAt } from '../../../src/trace/read.ts'
+import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { decodeSnapshot } from '../../../src/trace/snapshot.ts'
 import { decode, type Json, show } from '../../../src/trace/values.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
@@ -15,9 +15,9 @@ import { addressesOf, inWholeSeconds } from '../booth/traces.ts'
 import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
 import { type History, maxSteps, type Step, signalsOf } from './history/history.ts'
 import { record } from './history/recorded.ts'
+import { beginIncarnation, type Incarnation, type Kept, type Opened, type ReplayFailure } from './incarnation.ts'
 import { inputs } from './inputs.ts'
 import type { Coverage, Judgement, Rejection } from './judgement.ts'
-import { beginLife, type Kept, type Life, type Opened, type ReplayFailure } from './life.ts'
 import { type IncarnationKey, merge, type Next } from './merge.ts'
 import { type Sends, sends } from './sends.ts'
 
@@ -92,7 +92,7 @@ class Validation {
   readonly #sends: Sends = sends()
   readonly #inputs = inputs()
   readonly #headers = new Map<string, Opened>()
-  readonly #incarnations = new Map<string, Life>()
+  readonly #incarnations = new Map<string, Incarnation>()
   /** The persistent states that each node's last finished incarnation may have left. */
   readonly #storedStates = new Map<NodeId, readonly Kept[]>()
   readonly #losses = new Map<NodeId, number>()
@@ -190,7 +190,7 @@ class Validation {
       .add(`properties, and the origin of messages from node ${node}: its trace begins at a rotation`)
   }
 
-  #stateLost({ node, losses }: IncarnationKey, at: LinePlace): Judgement | undefined {
+  #stateLost({ node, losses }: IncarnationKey, at: LineLocation): Judgement | undefined {
     const message = `node ${node} restarts with lost or stale persistent state at ${at.file}:${at.line}`
     // The model of a user's own machines has no such fault.
     if (this.#historyChecker) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
@@ -213,11 +213,15 @@ class Validation {
     return broken ?? this.#undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
-  #incarnationOf(next: Extract<Next, { kind: 'event' }>): Life {
+  #incarnationOf(next: Extract<Next, { kind: 'event' }>): Incarnation {
     const name = nameOf(next.life)
     const known = this.#incarnations.get(name)
     if (known) return known
-    const life = beginLife(this.#headers.get(name) as Opened, this.#storedStates.get(next.life.node), this.#inputs)
+    const life = beginIncarnation(
+      this.#headers.get(name) as Opened,
+      this.#storedStates.get(next.life.node),
+      this.#inputs,
+    )
     this.#incarnations.set(name, life)
     this.#up.add(next.life.node)
     return life

@@ -80,7 +80,12 @@ function differingEffect(
   const expected = effects[at]
   const actual = recorded[at]
   const path: JsonPath = actual ? ['effects', at] : ['effects']
-  const same = expected && actual && expected.kind === actual.kind && expected.machine === actual.machine && payloadName(expected) === payloadName(actual)
+  const same =
+    expected &&
+    actual &&
+    expected.kind === actual.kind &&
+    expected.machine === actual.machine &&
+    payloadName(expected) === payloadName(actual)
   if (same) {
     const difference = firstDifference(expected as unknown as Json, actual as unknown as Json)
     const inner = difference?.path ?? []
@@ -156,7 +161,10 @@ function failedCondition(evaluated: readonly Evaluated[], machine: number | unde
 }
 
 function lastTrueCondition(evaluated: readonly Evaluated[], machine: number): Evaluated | undefined {
-  return evaluated.findLast(one => one.machine === machine && one.held === true) ?? evaluated.findLast(one => one.held === true)
+  return (
+    evaluated.findLast(one => one.machine === machine && one.held === true) ??
+    evaluated.findLast(one => one.held === true)
+  )
 }
 
 function siteOf(evaluated: Evaluated | undefined): { site: Site } | undefined {

@@ -2,7 +2,7 @@ import { misfit } from '../../../src/core/fits.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import type { Stack } from '../../../src/core/stack.ts'
-import { decodeInput, type OutsideInput, type Unsuitable } from '../../../src/trace/events.ts'
+import { decodeInput, type EventMismatch, type OutsideInput } from '../../../src/trace/events.ts'
 import type { Event } from '../../../src/trace/format.ts'
 import { WrittenEvent } from '../../../src/trace/written.ts'
 
@@ -11,9 +11,9 @@ export interface Inputs {
   /** Caches a sent message under its text. */
   readonly note: (shape: RecordShape, message: Named, text: string) => void
   /** Decodes an event's input, and retains the result for `take`. */
-  readonly see: (stack: Stack, event: Event) => OutsideInput | Unsuitable
+  readonly see: (stack: Stack, event: Event) => OutsideInput | EventMismatch
   /** Returns an event's input, and drops any retained result. */
-  readonly take: (stack: Stack, event: Event) => OutsideInput | Unsuitable
+  readonly take: (stack: Stack, event: Event) => OutsideInput | EventMismatch
 }
 
 /**
@@ -27,7 +27,7 @@ export function inputs(): Inputs {
   let previous = latest
   let size = 0
   /** Holds at most one event for each trace: its next one. */
-  const seen = new Map<Event, OutsideInput | Unsuitable>()
+  const seen = new Map<Event, OutsideInput | EventMismatch>()
 
   function sent(stack: Stack, text: string): Named | undefined {
     const known = latest.get(text) ?? previous.get(text)
@@ -37,7 +37,7 @@ export function inputs(): Inputs {
     return receives(stack).get(message.kind) === shape && misfit(shape, message) === undefined ? message : undefined
   }
 
-  function decode(stack: Stack, event: Event): OutsideInput | Unsuitable {
+  function decode(stack: Stack, event: Event): OutsideInput | EventMismatch {
     const message = event instanceof WrittenEvent && event.kind === 'message' && sent(stack, event.valueText)
     return message ? { input: { kind: 'message', from: event.from, message } } : decodeInput(stack, event.input)
   }

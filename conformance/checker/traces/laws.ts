@@ -5,7 +5,7 @@ import { lawsOneByOne, stepper } from '../broken-laws.ts'
 import type { Laws } from './conform.ts'
 import { checkHistory } from './history/check.ts'
 import { orderOf } from './history/order.ts'
-import { isAuthors } from './own.ts'
+import { hasUserMachine } from './own.ts'
 import { modelFor, propertyChecker } from './properties.ts'
 import { readsOf } from './reads.ts'
 
@@ -25,7 +25,7 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
     },
     historyJudgeOf: (stacks, named) => {
       const found = modelFor(stacks, { program, machineOf, model: model ?? named })
-      if ('none' in found || !stacks.some(stack => isAuthors(stack.machines))) return undefined
+      if ('none' in found || !stacks.some(stack => hasUserMachine(stack.machines))) return undefined
       const subject = { program, machineOf, model: found, alone: model !== undefined }
       return (history, coverage) =>
         checkHistory({ ...subject, history }, orderOf(history, found.world.duplicating > 0), coverage)

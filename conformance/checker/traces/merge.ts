@@ -1,17 +1,17 @@
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
-import type { Line, LinePlace } from '../../../src/trace/read.ts'
+import type { Line, LineLocation } from '../../../src/trace/read.ts'
 import { joinSegments } from './segments.ts'
 
 /** The next item in the merged order of all nodes. */
 export type Next =
-  | { readonly kind: 'header'; readonly header: Header; readonly life: IncarnationKey; readonly at: LinePlace }
-  | { readonly kind: 'event'; readonly event: Event; readonly life: IncarnationKey; readonly at: LinePlace }
+  | { readonly kind: 'header'; readonly header: Header; readonly life: IncarnationKey; readonly at: LineLocation }
+  | { readonly kind: 'event'; readonly event: Event; readonly life: IncarnationKey; readonly at: LineLocation }
   /** The incarnation has no more events. */
   | { readonly kind: 'over'; readonly life: IncarnationKey }
   /** Every file continues with the receipt of a message that was not sent. This is the earliest of those events. */
-  | { readonly kind: 'stuck'; readonly event: Event; readonly life: IncarnationKey; readonly at: LinePlace }
+  | { readonly kind: 'stuck'; readonly event: Event; readonly life: IncarnationKey; readonly at: LineLocation }
   | { readonly kind: 'problem'; readonly diagnostic: Diagnostic }
 
 export interface IncarnationKey {
@@ -24,7 +24,7 @@ export interface IncarnationKey {
 interface Head {
   readonly event: Event
   readonly life: IncarnationKey
-  readonly at: LinePlace
+  readonly at: LineLocation
   /** Tests whether the event's message has been sent. `sent` caches a positive result. */
   readonly wasSent: () => boolean
   sent: boolean

@@ -4,7 +4,7 @@ import { machines as generated } from '../../../gen/index.ts'
 import { shippedFolder } from '../../../src/specs/load.ts'
 
 /** Whether a stack contains a user's own machine, that is, one that Muster's daemons do not run. */
-export function isAuthors(machines: readonly { readonly name: string; readonly module: string }[]): boolean {
+export function hasUserMachine(machines: readonly { readonly name: string; readonly module: string }[]): boolean {
   const shipped = (module: string) =>
     !module.startsWith('models/') && existsSync(path.join(shippedFolder(), `${module}.mu`))
   return machines.some(({ name, module }) => !Object.hasOwn(generated, name) || !shipped(module))

@@ -12,9 +12,9 @@ import { rec, same, type Value } from '../../../src/core/value.ts'
 import { show } from '../../../src/explore/model/difference.ts'
 import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
-import { compileConditions, type ConditionWorld } from './conditions.ts'
-import type { Violation, PropertyChecker } from './conform.ts'
-import { actorPrefix, restrictToActor, type Reads, readsOf } from './reads.ts'
+import { type ConditionWorld, compileConditions } from './conditions.ts'
+import type { PropertyChecker, Violation } from './conform.ts'
+import { actorPrefix, type Reads, readsOf, restrictToActor } from './reads.ts'
 
 export interface CheckerOptions {
   readonly program: TProgram
@@ -27,7 +27,10 @@ export interface CheckerOptions {
  * Checks the monitors and `always` properties of a model. `nodes` are the nodes that have started so far, and `alive` those that are
  * running. Properties that read the network (`healed`, `connected`) or configurations are skipped.
  */
-export function propertyChecker(stacks: readonly Stack[], options: CheckerOptions): PropertyChecker | { readonly none: string } {
+export function propertyChecker(
+  stacks: readonly Stack[],
+  options: CheckerOptions,
+): PropertyChecker | { readonly none: string } {
   const model = modelFor(stacks, options)
   return 'none' in model ? model : new Properties(stacks, model, options).checker()
 }

@@ -38,7 +38,9 @@ const groups: Readonly<Record<string, readonly NodeId[]>> = {
 
 function holds({ condition, file }: Pick<TProperty, 'condition' | 'file'>, nodes: Cluster, by: NodeId): boolean {
   const group = (name: string): readonly NodeId[] =>
-    name.startsWith(actorPrefix) ? group(name.slice(actorPrefix.length)).filter(one => one === by) : (groups[name] ?? [])
+    name.startsWith(actorPrefix)
+      ? group(name.slice(actorPrefix.length)).filter(one => one === by)
+      : (groups[name] ?? [])
   const environment = {
     ...{ program, group, viewField: (node: NodeId, _: string, name: 'x' | 'y') => nodes[node - 1]?.[name] },
   } as unknown as Environment

@@ -73,17 +73,20 @@ model Both {
 }
 
 describe('a run of nodes with different stacks', () => {
-  test.each(['one', 'each'] as const)('is checked against the model that includes all of them (%s file)', async files => {
-    expect(await judge(100, files)).toMatchObject({
-      judgement: 'accepted',
-      nodes: [3, 7, 9],
-      properties: ['few', 'behind'],
-    })
-    expect(await judge(5, files)).toMatchObject({
-      judgement: 'rejected',
-      rejection: { node: 7, why: expect.stringMatching(/^few does not hold/) },
-    })
-  })
+  test.each(['one', 'each'] as const)(
+    'is checked against the model that includes all of them (%s file)',
+    async files => {
+      expect(await judge(100, files)).toMatchObject({
+        judgement: 'accepted',
+        nodes: [3, 7, 9],
+        properties: ['few', 'behind'],
+      })
+      expect(await judge(5, files)).toMatchObject({
+        judgement: 'rejected',
+        rejection: { node: 7, why: expect.stringMatching(/^few does not hold/) },
+      })
+    },
+  )
   test('is not checked against a model that includes only some, with a note', async () => {
     expect(await judge(100, 'each', 'Alone')).toMatchObject({
       judgement: 'accepted',

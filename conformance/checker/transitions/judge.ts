@@ -41,18 +41,21 @@ export interface Replayable {
 }
 
 /** Compares the logged transitions of one input with the policy engine's result for that input. */
-export function judgeInput(input: string, root: Element, log: TransitionLog): readonly JudgedTransition[] {
+export function checkTransitions(input: string, root: Element, log: TransitionLog): readonly JudgedTransition[] {
   return replaysOf(input, root, log).map(({ logged: one, inTime, run }) => {
     const found = run().differences
     const doubt = { line: one.line, text: `${input} was saved at another time: it may have been overwritten since` }
     const all = found.length === 0 || inTime ? found : [doubt, ...found].map(each => ({ ...each, certain: false }))
     return {
-      number: one.number, input, file: one.file, line: one.line,
+      number: one.number,
+      input,
+      file: one.file,
+      line: one.line,
       judgement: worstOf(all.map(({ certain }) => (certain ? 'rejected' : 'undetermined'))),
       planned: [...one.planned.keys()],
-        initiated: [...one.initiated.keys()],
-        completed: one.completed !== undefined,
-        differences: all,
+      initiated: [...one.initiated.keys()],
+      completed: one.completed !== undefined,
+      differences: all,
     }
   })
 }

@@ -6,7 +6,7 @@ import { openCib } from '../../../src/cli/shared/load-cib.ts'
 import type { Element } from '../../../src/formats/cib/xml.ts'
 import { inputName, seriesIn } from '../../../src/formats/input/series.ts'
 import { transitionsIn } from '../../../src/logs/transitions.ts'
-import { judgeInput, seriesOf } from './judge.ts'
+import { checkTransitions, seriesOf } from './judge.ts'
 import { reportSeries } from './report.ts'
 
 const { inputs = [], logs = [] } =
@@ -23,7 +23,7 @@ async function judged(text: string, some = roots): Promise<string> {
     seriesOf(
       inputs,
       [log],
-      some.flatMap(([file, root]) => judgeInput(file, root, log)),
+      some.flatMap(([file, root]) => checkTransitions(file, root, log)),
     ),
   )
 }

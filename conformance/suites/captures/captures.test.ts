@@ -13,8 +13,8 @@ import { ethernet, ipv4, ipv6, pcap, sll2, tagged, udp } from '../../../src/form
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
 import { loadSpecs } from '../../../src/specs/load.ts'
 import { printed } from '../../../src/testing/printed.ts'
-import { judgeCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
-import { judgeFile } from '../../checker/captures/judge-file.ts'
+import { checkCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
+import { checkCaptureFile } from '../../checker/captures/judge-file.ts'
 import { reportCapture } from '../../checker/captures/report.ts'
 import {
   captured,
@@ -238,7 +238,7 @@ describe('muster conform on captures', () => {
       fc.property(fc.array(hurt, { maxLength: 8 }), fc.nat(file.length), (hurts, size) => {
         const made = Uint8Array.from(file)
         for (const [at, byte] of hurts) made[at] = byte
-        const judged = judgeFile(made.subarray(0, size), laws)
+        const judged = checkCaptureFile(made.subarray(0, size), laws)
         judgements.add(judged.judgement)
         expect(judged.datagrams).toBeLessThanOrEqual(2 * frames.length)
       }),
@@ -254,7 +254,7 @@ describe('muster conform on captures', () => {
     expect((await conform(good, trace)).exit).toBe(4)
   })
   test('a multicast from an address of which nobody has spoken is not held against who sends it', () => {
-    const judgement = judgeCapture(captured([plain(2, 1, 1, {}, 3), plain(2, 1, 1)]), laws)
+    const judgement = checkCapture(captured([plain(2, 1, 1, {}, 3), plain(2, 1, 1)]), laws)
     expect([judgement.judgement, judgement.notes]).toEqual(['accepted', ['multicasts with an unknown sender: 2']])
     expect(reportCapture({ ...judgement, file: 'x' })).toContain('not checked: multicasts')
   })

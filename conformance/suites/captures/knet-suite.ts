@@ -3,8 +3,8 @@ import path from 'node:path'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 import { loadSpecs } from '../../../src/specs/load.ts'
 import { type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
-import { judgeFile, readRing } from '../../checker/captures/judge-file.ts'
-import type { KnetStory } from '../../checker/captures/knet/story.ts'
+import { checkCaptureFile, readRing } from '../../checker/captures/judge-file.ts'
+import type { KnetTimeline } from '../../checker/captures/knet/timeline.ts'
 import { reportCapture } from '../../checker/captures/report.ts'
 import { explainCapture } from '../../checker/explain/explain.ts'
 import { totals } from '../../checker/explain/report.ts'
@@ -69,9 +69,9 @@ function messagesOf({ bytes, keys }: Run): Datagram[] {
 }
 
 function check({ name, bytes, keys, events }: Run, laws: WireLaws) {
-  const judged = judgeFile(bytes, laws, keys)
+  const judged = checkCaptureFile(bytes, laws, keys)
   const { explained, packets } = totals(explainCapture(() => readRing(bytes, keys), laws.evs))
-  const asksForKey = () => reportCapture({ file: name, ...judgeFile(bytes, laws) }).includes('pass --authkey')
+  const asksForKey = () => reportCapture({ file: name, ...checkCaptureFile(bytes, laws) }).includes('pass --authkey')
   const lines = [
     ...(judged.judgement === 'accepted' ? judged.notes : reportCapture({ file: name, ...judged }).split('\n')),
     ...(explained === packets ? [] : [`${explained} of ${packets} packets explained`]),
@@ -81,7 +81,7 @@ function check({ name, bytes, keys, events }: Run, laws: WireLaws) {
   return { name, lines, looks: judged.datagrams }
 }
 
-function tells({ begin, rings, failures }: KnetStory, { t, event, members }: Event): boolean {
+function tells({ begin, rings, failures }: KnetTimeline, { t, event, members }: Event): boolean {
   const after = t * 1e6 - begin
   if (event === 'ring') return rings.findLast(one => one.from <= after)?.members?.join() === members?.join()
   const [, link, what] = /^link (\d) (cut|healed)/.exec(event) ?? []

@@ -3,8 +3,8 @@ import path from 'node:path'
 import { random } from '../../../src/core/random.ts'
 import { type CaptureFault, type Datagram, readCapture } from '../../../src/formats/pcap.ts'
 import { loadSpecs } from '../../../src/specs/load.ts'
-import { type CaptureJudgement, judgeCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
-import { judgeFile } from '../../checker/captures/judge-file.ts'
+import { type CaptureJudgement, checkCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
+import { checkCaptureFile } from '../../checker/captures/judge-file.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { mutations } from './mutate.ts'
 import { type Mutated, recordedOf } from './recorded.ts'
@@ -29,7 +29,7 @@ export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   if (!laws) throw new TypeError('the shipped specs have no laws of the wire')
   const judged = captureFiles(corpus)
     .filter(name => !name.startsWith(`knet${path.sep}`))
-    .map(name => ({ name, judgement: judgeFile(bytesOf(corpus, name), laws) }))
+    .map(name => ({ name, judgement: checkCaptureFile(bytesOf(corpus, name), laws) }))
   const real = judged.filter(({ judgement }) => judgement.judgement !== 'undetermined')
   if (real.length === 0) return skipped(suite, `no capture of corosync below ${corpus}`)
   const rejected = real.flatMap(({ name, judgement }) =>
@@ -108,7 +108,7 @@ export function tried(sources: readonly Source[], laws: WireLaws, count = mutant
     kind,
     name,
     line: mutated
-      ? wrongWith(mutated, judgeCapture(mutated.datagrams, laws))
+      ? wrongWith(mutated, checkCapture(mutated.datagrams, laws))
       : `no capture has a place for it, of ${tries} tried`,
   }))
 }
@@ -119,7 +119,7 @@ export function thinnedOf(sources: readonly Source[], laws: WireLaws): Trial[] {
   return sources.flatMap(({ name, datagrams }) => {
     const all = datagrams()
     return Object.entries(thinnings).map(([kind, thin]) => {
-      const judgement = judgeCapture(thin(all, draw), laws)
+      const judgement = checkCapture(thin(all, draw), laws)
       const line = judgement.judgement === 'rejected' ? sayJudgement(judgement) : undefined
       return { kind, name: `${name}, ${kind}`, line }
     })

@@ -7,8 +7,8 @@ import { ringName } from '../../../src/runtime/ring/ring-name.ts'
 import { nodeInfoFlags } from '../../../src/specs/externs/services.ts'
 import type { Header } from '../../../src/trace/format.ts'
 import { readTrace } from '../../../src/trace/read.ts'
+import { beginIncarnation, type Incarnation, type Kept } from '../../checker/traces/incarnation.ts'
 import { inputs } from '../../checker/traces/inputs.ts'
-import { beginLife, type Kept, type Life } from '../../checker/traces/life.ts'
 import { type LogEntry, readLog } from '../quorum/read-log.ts'
 import { votequorum } from '../quorum/replay-log.ts'
 
@@ -62,7 +62,7 @@ export function streamOfTrace(file: string, stack: Stack, confAt: (time: number)
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
   const entries: Entry[] = []
   const taken = inputs()
-  let life: Life | undefined
+  let life: Incarnation | undefined
   let disk: readonly Kept[] | undefined
   let header: Header | undefined
   let ring = ''
@@ -75,7 +75,7 @@ export function streamOfTrace(file: string, stack: Stack, confAt: (time: number)
     }
     if (line.kind !== 'event' || !header) continue
     const { event } = line
-    life ??= beginLife({ header, node: nodeOf(confAt(event.time), stack, event.node) }, disk, taken)
+    life ??= beginIncarnation({ header, node: nodeOf(confAt(event.time), stack, event.node) }, disk, taken)
     const made = life.replay(event)
     if (!made.ok) throw new Error(`${file}: event ${event.index} of node ${event.node} is rejected: ${made.why}`)
     for (const part of made.step?.parts ?? []) {

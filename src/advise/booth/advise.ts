@@ -1,6 +1,6 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { type BoothConf, longestName } from '../../formats/booth/booth-conf.ts'
-import { renewalOf, sayTime, type TicketConf } from '../../formats/booth/tickets.ts'
+import { formatTime, renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
 
 /** Keys that tickets do not inherit from `__defaults__`. */
 const notInherited = ['renewal-freq', 'acquire-after', 'before-acquire-handler', 'attr-prereq']
@@ -70,7 +70,7 @@ function adviseTicket(ticket: TicketConf, warn: Warn): void {
   if (lease && Number.parseInt(lease.value, 10) * (lease.value.endsWith('ms') ? 1 : 1000) !== expire)
     warn(
       lease.at,
-      `boothd stores times in 32 bits, so this overflows to ${sayTime(expire)}`,
+      `boothd stores times in 32 bits, so this overflows to ${formatTime(expire)}`,
       'expire = 2147483 at most',
     )
   if (name === '__defaults__' || manual) return
@@ -78,13 +78,13 @@ function adviseTicket(ticket: TicketConf, warn: Warn): void {
     warn(
       renewal.at,
       'the ticket expires before it is renewed, and moves each time',
-      `renewal-freq = ${sayTime(expire / 2)}`,
+      `renewal-freq = ${formatTime(expire / 2)}`,
     )
   else if (acquireAfter === 0)
     warn(
       key('acquire-after')?.at ?? at,
       `${name} may be taken over while the site that lost it is still stopping its resources`,
-      `acquire-after = ${sayTime(renewalOf(ticket))}, or as long as stopping takes, if that is longer`,
+      `acquire-after = ${formatTime(renewalOf(ticket))}, or as long as stopping takes, if that is longer`,
       'BC004',
     )
 }

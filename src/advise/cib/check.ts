@@ -17,7 +17,7 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
 import { limitationsOf } from '../../policy/support/limitations.ts'
 import { count } from '../../report/check-text.ts'
-import { graver } from '../../report/severity.ts'
+import { bySeverity } from '../../report/severity.ts'
 import type { Accepted } from '../corosync/accepted.ts'
 import { agentManaged } from './agent-managed.ts'
 import { constraintFindings } from './constraints.ts'
@@ -190,7 +190,7 @@ function withAccepted(
         Number('accepted' in a) - Number('accepted' in b) ||
         Number(b.property === 'defined') - Number(a.property === 'defined') ||
         Number(a.property === 'read') - Number(b.property === 'read') ||
-        graver(a, b) ||
+        bySeverity(a, b) ||
         (a.lines[0] ?? 0) - (b.lines[0] ?? 0),
     )
   const unused = [...(accepted?.reasons ?? [])].filter(([name]) => !all.some(one => one.property === name))

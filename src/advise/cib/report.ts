@@ -1,4 +1,4 @@
-import { count, type Ink, wrapped } from '../../report/check-text.ts'
+import { type Colours, count, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
 import type { CibCheck, Explored } from './check.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'
@@ -25,7 +25,7 @@ export function cibText(
     outdated,
     now = [],
   }: CibCheck & { readonly now?: readonly { readonly severity: string }[] },
-  ink: Ink = terminal(),
+  ink: Colours = terminal(),
   { overviewShown }: { readonly overviewShown: boolean } = { overviewShown: false },
 ): string {
   if (!explored)
@@ -63,7 +63,7 @@ export function cibText(
 }
 
 /** The placement and the node losses alone, for a reader who waits for the verdict. */
-export function earlyText(file: string, overview: Overview, ink: Ink = terminal()): string {
+export function earlyText(file: string, overview: Overview, ink: Colours = terminal()): string {
   const lines = overviewText(overview).flatMap(one => wrapped(`  ${one}`, 4))
   return `${[`${ink.bold(file)}  ${ink.dim('placement and node losses; the verdict follows')}`, ...lines].join('\n')}\n`
 }
@@ -120,7 +120,7 @@ function changeOf(before: Where, now: Where): string | undefined {
   return fresh.length > 0 ? `to ${some(fresh)}` : undefined
 }
 
-function alikeText(alike: readonly CibFinding[], ink: Ink): readonly string[] {
+function alikeText(alike: readonly CibFinding[], ink: Colours): readonly string[] {
   const { accepted, property } = alike[0] as CibFinding
   if (accepted !== undefined) return wrapped(`  accepted ${property}: ${accepted}`, 4)
   const more = alike.length - maxShown.alike
@@ -130,7 +130,10 @@ function alikeText(alike: readonly CibFinding[], ink: Ink): readonly string[] {
   ]
 }
 
-function findingText({ severity, property, meaning, remedy, remedyChecked, lines, schedule }: CibFinding, ink: Ink) {
+function findingText(
+  { severity, property, meaning, remedy, remedyChecked, lines, schedule }: CibFinding,
+  ink: Colours,
+) {
   const shown = severity === 'error' ? ink.bad(severity) : ink.bold(severity)
   const numbers = `${lines.slice(0, maxShown.lines).join(', ')}${lines.length > maxShown.lines ? ', …' : ''}`
   const at = lines.length === 0 ? '' : ` (line${lines.length > 1 ? 's' : ''} ${numbers})`

@@ -4,8 +4,8 @@
  */
 
 import type { Verdict } from '../../explore/results/report.ts'
-import { type Ink, wrapped } from '../../report/check-text.ts'
-import { graver } from '../../report/severity.ts'
+import { type Colours, wrapped } from '../../report/check-text.ts'
+import { bySeverity } from '../../report/severity.ts'
 import type { CibCheck } from '../cib/check.ts'
 import { type Accepted, withAccepted } from '../corosync/accepted.ts'
 import type { CheckedConf } from '../corosync/summary.ts'
@@ -36,7 +36,7 @@ export function checkCluster(
     ...(cib && conf ? [...quorumMismatches(conf, cib), ...nameMismatches(conf, cib)] : []),
   ]
   const findings = [...new Map(all.map(one => [one.meaning, one])).values()]
-    .sort((a, b) => graver({ ...a, schedule: [] }, { ...b, schedule: [] }))
+    .sort((a, b) => bySeverity({ ...a, schedule: [] }, { ...b, schedule: [] }))
     .map(one => {
       const reason = accepted?.reasons.get(one.property)?.reason
       return reason === undefined ? one : { ...one, accepted: reason }
@@ -65,7 +65,7 @@ export function withFencing(checked: CheckedConf, cib: ClusterCib, { findings }:
   }
 }
 
-export function clusterText({ files, verdict, findings, reasons }: ClusterCheck, ink: Ink): string {
+export function clusterText({ files, verdict, findings, reasons }: ClusterCheck, ink: Colours): string {
   const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
   const lines = findings.flatMap(({ severity, property, places, meaning, remedy, accepted }) => {
     if (accepted !== undefined) return wrapped(`  accepted ${property}: ${accepted}`, 4)

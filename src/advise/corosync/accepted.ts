@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { graver } from '../../report/severity.ts'
+import { bySeverity } from '../../report/severity.ts'
 import type { ConfCheck } from './finding.ts'
 
 /** The findings that the user has accepted: the reason and its line, by the name of the finding. */
@@ -29,7 +29,7 @@ export function readAccepted(conf: string): Accepted | undefined | string {
 export function withAccepted(check: ConfCheck, { file, reasons }: Accepted): ConfCheck {
   const findings = check.findings
     .map(one => ({ ...one, ...(reasons.has(one.property) && { accepted: reasons.get(one.property)?.reason ?? '' }) }))
-    .sort((a, b) => Number('accepted' in a) - Number('accepted' in b) || graver(a, b))
+    .sort((a, b) => Number('accepted' in a) - Number('accepted' in b) || bySeverity(a, b))
   const unused = [...reasons].filter(([name]) => !check.findings.some(one => one.property === name))
   const hasUnaccepted = findings.some(one => one.accepted === undefined && one.severity !== 'note')
   const allAccepted = check.verdict === 'violated' && !hasUnaccepted

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { causesOf, causesText, type Surprises } from '../../report/candidates.ts'
+import { type ConfigurationCounterexamples, causesOf, causesText } from '../../report/causes.ts'
 import { thorough } from '../../testing/random.ts'
 import { causeJobs, causesOfJob } from './causes.ts'
 
@@ -10,9 +10,9 @@ const enough = [
 ]
 
 /** Two nodes are searched with one fault, and three nodes with two. */
-async function rowsOf(nodes: 2 | 3, more: readonly string[] = []): Promise<Surprises[]> {
+async function rowsOf(nodes: 2 | 3, more: readonly string[] = []): Promise<ConfigurationCounterexamples[]> {
   const asked = (options: readonly string[]) => thorough || [...enough, ...more].includes(options.join())
-  const rows: Surprises[] = []
+  const rows: ConfigurationCounterexamples[] = []
   for (const job of causeJobs([nodes])) rows.push(...(await causesOfJob(job, { faults: nodes - 1 }, asked)))
   return rows
 }

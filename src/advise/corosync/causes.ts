@@ -12,7 +12,7 @@ import { Space } from '../../explore/world/space.ts'
 import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr, TFn, TModel, TProgram } from '../../lang/typed.ts'
-import type { CauseLine, Surprise, Surprises } from '../../report/candidates.ts'
+import type { CauseLine, ConfigurationCounterexamples, QuorumCounterexample } from '../../report/causes.ts'
 import { drive, interruptible, stopCondition } from '../../search/drive.ts'
 import type { ExploreLimits } from './explore.ts'
 import { faultsIn, faultsText, type ScheduleStep, statusText } from './finding.ts'
@@ -52,10 +52,10 @@ export async function causesOfJob(
   { nodes, device: named }: CauseJob,
   limits: ExploreLimits,
   asked: (options: readonly string[]) => boolean = () => true,
-): Promise<Surprises[]> {
+): Promise<ConfigurationCounterexamples[]> {
   const device = devices.find(one => one.name === named)
   const baseline = await exploreOptions(nodes, device ? deviceBaseline(nodes, device) : plain, limits)
-  const rows: Surprises[] = []
+  const rows: ConfigurationCounterexamples[] = []
   for (const chosen of choices(device)) {
     if (!asked(chosen.map(one => one.name))) continue
     const quorum = Object.assign({}, plain, ...chosen.map(one => one.on)) as QuorumConf
@@ -151,7 +151,7 @@ function stillWanted(wanted: readonly string[], report: Report | undefined): str
 function counterexamplesOf(
   { reports, closed, program, ids }: Exploration,
   baseline: Exploration | undefined,
-): Surprise[] {
+): QuorumCounterexample[] {
   const findings = reports.flatMap(one => one.findings).filter(one => replayedProperties.includes(one.property))
   return findings.flatMap(finding => {
     const trace = traceOf(finding)

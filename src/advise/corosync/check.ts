@@ -15,7 +15,7 @@
 import type { Span } from '../../core/diagnostic.ts'
 import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { graver } from '../../report/severity.ts'
+import { bySeverity } from '../../report/severity.ts'
 import { leftOut } from '../../runtime/control/configure.ts'
 import type { CheckLimits } from '../../search/explore-models.ts'
 import { print } from '../../specs/problems.ts'
@@ -95,7 +95,7 @@ export function withDifferences(one: CheckedConf, before: readonly CheckedConf[]
     .flatMap(other => differences(other.conf, one.conf, [other.text, one.text]) ?? [])
     .slice(0, maxDifferences)
   if (found.length === 0) return one
-  const findings = [...one.check.findings, ...found].sort(graver)
+  const findings = [...one.check.findings, ...found].sort(bySeverity)
   return { ...one, check: { ...one.check, verdict: 'violated', findings } }
 }
 const maxDifferences = 20

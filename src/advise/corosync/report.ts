@@ -1,4 +1,4 @@
-import { count, type Ink, listed, wrapped } from '../../report/check-text.ts'
+import { type Colours, count, listed, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
 import { type ConfCheck, type ConfFinding, faultsText, type SampleResult, statusText } from './finding.ts'
 import type { OfferedFix } from './fix.ts'
@@ -6,7 +6,7 @@ import type { Recommended } from './recommend.ts'
 import { survivalText } from './survival-text.ts'
 
 /** The text report of one configuration. It fits in 100 columns and contains no timings. */
-export function confText(check: ConfCheck, ink: Ink = terminal()): string {
+export function confText(check: ConfCheck, ink: Colours = terminal()): string {
   const { file, verdict, distinct, generated, findings, reasons, undecided, proved } = check
   const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
   const counts = `${count(distinct)} distinct, ${count(generated)} generated`
@@ -57,7 +57,7 @@ function scopeOf(check: ConfCheck): string {
 }
 
 /** Renders a finding, with each node's status after the last step. */
-function findingText(finding: ConfFinding, file: string, ink: Ink): string[] {
+function findingText(finding: ConfFinding, file: string, ink: Colours): string[] {
   const { property, severity, meaning, remedy, schedule, at } = finding
   const shown = severity === 'error' ? ink.bad(severity) : ink.bold(severity)
   const steps = schedule.flatMap(({ text, views }, i) => [
@@ -81,7 +81,7 @@ export function fixText(
   fix: OfferedFix | undefined,
   { findings, survival }: ConfCheck,
   isCut = false,
-  ink: Ink = terminal(),
+  ink: Colours = terminal(),
 ): string {
   if (!fix && isCut) return '  fix: none found within the time limit (--max-seconds)\n'
   if (!fix)

@@ -6,7 +6,7 @@ import { symmetryOf } from '../../explore/orbits/symmetry.ts'
 import { exchangeable } from '../../explore/reduce/exchangeable.ts'
 import type { Finding, Verdict } from '../../explore/results/report.ts'
 import type { TModel, TProgram, TProperty } from '../../lang/typed.ts'
-import { graver } from '../../report/severity.ts'
+import { bySeverity } from '../../report/severity.ts'
 import { type CheckLimits, exploreModel } from '../../search/explore-models.ts'
 import { type ConfFinding, type Explored, faultsIn } from './finding.ts'
 import { linkedConf } from './linked.ts'
@@ -206,7 +206,7 @@ export function conclusion({
   reasons,
   open,
 }: Pick<Search, 'found' | 'reasons' | 'open'>): Pick<Explored, 'verdict' | 'findings' | 'reasons' | 'undecided'> {
-  const findings = [...found.values()].sort(graver)
+  const findings = [...found.values()].sort(bySeverity)
   const grave = findings.some(one => one.severity !== 'note')
   const verdict: Verdict = grave ? 'violated' : reasons.size > 0 ? 'incomplete' : 'holds'
   return { verdict, findings, reasons: [...reasons], undecided: [...open].filter(name => !found.has(name)) }

@@ -1,4 +1,4 @@
-import type { Surprises } from '../../report/candidates.ts'
+import type { ConfigurationCounterexamples } from '../../report/causes.ts'
 import { clearProgress } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import type { Task } from '../../search/mpi/task.ts'
@@ -11,13 +11,13 @@ import { type MatrixJob, type MatrixRowResult, matrixJobs, rowOfJob } from './ma
 type TableJob = { readonly limits: ExploreLimits } & ({ readonly row: MatrixJob } | { readonly causes: CauseJob })
 
 /** Runs one job, in this process, a worker or an MPI rank. */
-export async function runJob(job: TableJob): Promise<MatrixRowResult | Surprises[]> {
+export async function runJob(job: TableJob): Promise<MatrixRowResult | ConfigurationCounterexamples[]> {
   const made = 'row' in job ? await rowOfJob(job.row, job.limits) : await causesOfJob(job.causes, job.limits)
   clearProgress()
   return made
 }
 
-export const tableTask: Task<undefined, TableJob, MatrixRowResult | Surprises[]> = {
+export const tableTask: Task<undefined, TableJob, MatrixRowResult | ConfigurationCounterexamples[]> = {
   name: 'table',
   prepare: async () => runJob,
 }
@@ -44,9 +44,9 @@ export async function* causeRows(
   sizes: readonly number[],
   limits: ExploreLimits,
   runner: JobRunner = inProcess,
-): AsyncGenerator<Surprises> {
+): AsyncGenerator<ConfigurationCounterexamples> {
   const jobs = causeJobs(sizes).map((causes): TableJob => ({ causes, limits }))
-  for await (const rows of runJobs(jobs, runner) as AsyncGenerator<Surprises[]>) yield* rows
+  for await (const rows of runJobs(jobs, runner) as AsyncGenerator<ConfigurationCounterexamples[]>) yield* rows
 }
 
 const inProcess: JobRunner = { processes: 1, ended: () => false }
@@ -54,7 +54,7 @@ const inProcess: JobRunner = { processes: 1, ended: () => false }
 async function* runJobs(
   jobs: readonly TableJob[],
   { leader, processes, ended }: JobRunner,
-): AsyncGenerator<MatrixRowResult | Surprises[]> {
+): AsyncGenerator<MatrixRowResult | ConfigurationCounterexamples[]> {
   const worker = new URL('./matrix-worker.js', import.meta.url)
   yield* leader
     ? await leader.farm(tableTask, undefined, jobs)

@@ -10,7 +10,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { makeTrustedFolder } from '../../os/trust.ts'
-import { processIs } from '../../report/status-text.ts'
+import { standingLabels } from '../../report/status-text.ts'
 import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from '../../runtime/cluster.ts'
 import { leftOut } from '../../runtime/control/configure.ts'
 import { wrongGroup } from '../../runtime/groups/request.ts'
@@ -158,7 +158,7 @@ function readScript(file: string): { readonly text: string } | { readonly text?:
 function viewLine({ group, phase, reason, view, standing }: ViewStatus): string {
   const state = reason === undefined ? phase : `${phase} (${reason})`
   const last = view ? `view ${view.generation} of lineage ${view.lineage} with ${view.members.join(' ')}` : 'no view'
-  return `    ${group}: ${state}, ${last}, its process ${processIs[standing]}\n`
+  return `    ${group}: ${state}, ${last}, its process ${standingLabels[standing]}\n`
 }
 
 const mark = 'muster-cluster.txt'

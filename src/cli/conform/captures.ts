@@ -1,7 +1,7 @@
 import { accessSync, constants, readFileSync } from 'node:fs'
-import { boothIn, judgeTickets } from '../../../conformance/checker/booth/judge.ts'
+import { boothIn, checkTickets } from '../../../conformance/checker/booth/judge.ts'
 import { wireLawsOf } from '../../../conformance/checker/captures/judge.ts'
-import { judgeFile, readRing } from '../../../conformance/checker/captures/judge-file.ts'
+import { checkCaptureFile, readRing } from '../../../conformance/checker/captures/judge-file.ts'
 import { reportCapture } from '../../../conformance/checker/captures/report.ts'
 import { explainCapture } from '../../../conformance/checker/explain/explain.ts'
 import { explanationJson, reportExplanation } from '../../../conformance/checker/explain/report.ts'
@@ -41,8 +41,8 @@ export async function conformCaptures(
   const all = files.map(file => {
     const bytes = readFileSync(file)
     const booth = tickets && boothIn(readCapture(bytes))
-    if (booth && (booth.length > 0 || conf)) return { file, ...judgeTickets(booth, tickets, conf) }
-    const judged = judgeFile(bytes, laws, keys)
+    if (booth && (booth.length > 0 || conf)) return { file, ...checkTickets(booth, tickets, conf) }
+    const judged = checkCaptureFile(bytes, laws, keys)
     const explains = explain && !('merged' in judged)
     const explanation = explains
       ? {

@@ -2,7 +2,7 @@ import pc from 'picocolors'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
 import type { Judgement } from '../../../conformance/checker/traces/judgement.ts'
 import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
-import { isAuthors } from '../../../conformance/checker/traces/own.ts'
+import { hasUserMachine } from '../../../conformance/checker/traces/own.ts'
 import { conformPlain } from '../../../conformance/checker/traces/plain/conform.ts'
 import { headerOf } from '../../../conformance/checker/traces/plain/lines.ts'
 import { type Mapping, parseMapping } from '../../../conformance/checker/traces/plain/mapping.ts'
@@ -93,7 +93,7 @@ export function programOf({ program, sources, diagnostics }: Specs): TProgram | 
 /** Inside a project too, Muster's own nodes and examples are judged by the shipped specs. */
 async function ranOwnModel([header]: readonly Header[]): Promise<boolean> {
   if (!header || projectRoot() === undefined) return false
-  if (header.model === undefined) return isAuthors(header.machines)
+  if (header.model === undefined) return hasUserMachine(header.machines)
   const { program } = await loadSpecs()
   if (program && modelsOf(program).has(header.model)) return true
   const shipped = (await loadModels([header.model], shippedFolder())).program

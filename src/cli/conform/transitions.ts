@@ -1,5 +1,5 @@
 import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
-import { type JudgedTransition, judgeInput, seriesOf } from '../../../conformance/checker/transitions/judge.ts'
+import { checkTransitions, type JudgedTransition, seriesOf } from '../../../conformance/checker/transitions/judge.ts'
 import { reportSeries } from '../../../conformance/checker/transitions/report.ts'
 import { piecesOf } from '../../formats/input/files.ts'
 import { inputName, type Series } from '../../formats/input/series.ts'
@@ -32,7 +32,7 @@ export async function conformTransitions(
     const { root, findings } = await openCib(input)
     if (!root) return refuse(findings)
     try {
-      for (const log of logs) judged.push(judgeInput(input, root, log))
+      for (const log of logs) judged.push(checkTransitions(input, root, log))
     } catch (error) {
       if (error instanceof Intractable) return refuse(`muster: ${input}: ${error.message}\n`)
       throw error

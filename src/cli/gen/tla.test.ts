@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { tlaOf } from '../../emit/tla/of-model.ts'
-import { unsayable } from '../../emit/tla/tla.ts'
+import { unsupportedFeatures } from '../../emit/tla/tla.ts'
 import { ballot } from '../../explore/testing/closed-of.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
@@ -25,7 +25,9 @@ function undefinedNames(text: string): string[] {
 describe('a model in TLA+', () => {
   const all = [...modelsOf(program).values()].filter(
     (model, i) =>
-      (thorough || i % 15 === 7) && unsayable(model).length === 0 && !('refused' in tlaOf(model, program, machineOf)),
+      (thorough || i % 15 === 7) &&
+      unsupportedFeatures(model).length === 0 &&
+      !('refused' in tlaOf(model, program, machineOf)),
   )
   /** One of each file; `.ci/run` tries all files. */
   const sayable = [...new Map(all.map(model => [model.module, model])).values()]

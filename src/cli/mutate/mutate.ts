@@ -6,7 +6,7 @@ import { check } from '../../lang/check.ts'
 import { isLibrary } from '../../lang/library.ts'
 import { applied, type Mutant, mutantsOf, operators } from '../../lang/mutants.ts'
 import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
-import { type Fate, mutationJson, mutationText, type Outcome } from '../../report/mutation.ts'
+import { type MutantStatus, mutationJson, mutationText, type Outcome } from '../../report/mutation.ts'
 import { isEnding } from '../../search/drive.ts'
 import { clearProgress, ink } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
@@ -155,7 +155,7 @@ async function fateOf(
   models: readonly TModel[],
   base: readonly (Report | string)[],
   states: number,
-): Promise<{ readonly fate: Fate; readonly by?: string }> {
+): Promise<{ readonly fate: MutantStatus; readonly by?: string }> {
   const changed = sources.map(one => (one.file === mutant.file ? { ...one, text: applied(one.text, mutant) } : one))
   const { program } = check(changed)
   if (!program) return { fate: 'does not check' }

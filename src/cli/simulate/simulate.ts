@@ -4,8 +4,8 @@ import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { type Limits, noLimits } from '../../explore/results/report.ts'
 import { simulating, type Walks } from '../../explore/search/simulate.ts'
-import { drillsText } from '../../report/drills-text.ts'
 import { simulationJson, simulationText } from '../../report/simulation.ts'
+import { simulationRunsText } from '../../report/simulation-runs-text.ts'
 import { type Drills, drilling } from '../../runtime/simulated/drill.ts'
 import { defaultMemoryLimit, drive, interruptible, stopCondition } from '../../search/drive.ts'
 import { clearProgress, ink } from '../../search/explore-models.ts'
@@ -81,7 +81,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
       interrupt.release()
       clearProgress()
       drilled.push(drills)
-      if (!options.json) process.stdout.write(drillsText(drills, ink()))
+      if (!options.json) process.stdout.write(simulationRunsText(drills, ink()))
       continue
     }
     const walks = { seed, runs: options.runs ?? usualRuns, depth: options.depth ?? usualDepth }

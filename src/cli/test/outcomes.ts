@@ -7,7 +7,7 @@ import { isLibrary } from '../../lang/library.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
 import { checkText, count } from '../../report/check-text.ts'
-import { drillsText } from '../../report/drills-text.ts'
+import { simulationRunsText } from '../../report/simulation-runs-text.ts'
 import { type Drills, drilling } from '../../runtime/simulated/drill.ts'
 import { runScenario } from '../../runtime/simulated/scenario.ts'
 import { clearProgress, exploreModel, ink } from '../../search/explore-models.ts'
@@ -81,7 +81,7 @@ async function drilled(model: TModel, program: TProgram): Promise<Outcome> {
   return outcome(
     ok,
     `model ${model.name}: ${all.found ? 'violated' : 'no violation'} in ${all.runs} simulation runs`,
-    drillsText(all, ink()),
+    simulationRunsText(all, ink()),
   )
 }
 

@@ -70,12 +70,17 @@ export function dot(of: Code, name: string): Code {
 
 /** `left op right`. An operand is parenthesised unless its precedence is higher than the operator's. */
 export function infix(left: Code, op: string, right: Code, precedence: number): Code {
-  return { doc: group([parenthesise(left, precedence + 1), ' ', op, indent([line, parenthesise(right, precedence + 1)])]), precedence }
+  return {
+    doc: group([parenthesise(left, precedence + 1), ' ', op, indent([line, parenthesise(right, precedence + 1)])]),
+    precedence,
+  }
 }
 
 /** `a /\ b /\ c`. Nested junctions of the same operator are flattened. */
 export function junction(op: '/\\' | '\\/', ...parts: readonly Code[]): Code {
-  const operands = parts.flatMap(part => (part.chain?.symbol === op ? part.chain.parts : [parenthesise(part, prec.not)]))
+  const operands = parts.flatMap(part =>
+    part.chain?.symbol === op ? part.chain.parts : [parenthesise(part, prec.not)],
+  )
   if (parts.length === 1) return parts[0] as Code
   return {
     doc: group(
@@ -140,7 +145,12 @@ export function setFilter(name: string, source: Code, condition: Code): Code {
 /** `{ value : x \in S }`. */
 export function setMap(value: Code, name: string, source: Code): Code {
   return atom(
-    group(['{', parenthesise(value, prec.merge), indent([line, ': ', name, ' \\in ', parenthesise(source, prec.set)]), '}']),
+    group([
+      '{',
+      parenthesise(value, prec.merge),
+      indent([line, ': ', name, ' \\in ', parenthesise(source, prec.set)]),
+      '}',
+    ]),
   )
 }
 

@@ -3,10 +3,7 @@ import {
   apply,
   at,
   atom,
-  quantify,
   type Code,
-  setFilter,
-  setMap,
   infix,
   junction,
   lambda,
@@ -14,6 +11,9 @@ import {
   not,
   parenthesise,
   prec,
+  quantify,
+  setFilter,
+  setMap,
   tuple,
 } from './code.ts'
 import { expr, groupOf } from './expr.ts'

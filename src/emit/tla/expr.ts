@@ -6,6 +6,7 @@ import {
   atom,
   type Code,
   dot,
+  emptyTuple,
   except,
   ifElse,
   infix,
@@ -13,11 +14,10 @@ import {
   letIn,
   not,
   parenthesise,
-  emptyTuple,
+  prec,
   quoted,
   record,
   setOf,
-  prec,
   tuple,
 } from './code.ts'
 import { comprehension, itemsOf, quantified } from './collections.ts'

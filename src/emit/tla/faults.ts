@@ -1,5 +1,5 @@
-import { steppedVariables } from './links.ts'
 import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
+import { steppedVariables } from './links.ts'
 
 const crashSignal = 'Said(n, <<[kind |-> "crash"]>>)'
 

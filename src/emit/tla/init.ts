@@ -1,10 +1,10 @@
 import type { MachineState } from '../../core/machine.ts'
 import type { RecordShape } from '../../core/shape.ts'
 import type { TMachine } from '../../lang/typed.ts'
+import type { Beginning, Features, ModelInstance } from './instance.ts'
 import type { Module } from './module.ts'
 import { monitorConfig } from './monitors.ts'
 import { oneLine } from './nodes.ts'
-import type { Beginning, Features, ModelInstance } from './instance.ts'
 import { stateCode } from './states.ts'
 import { valueCode } from './values.ts'
 
@@ -26,7 +26,9 @@ function initFromState(instance: ModelInstance, features: Features, module: Modu
     const shape = shapes.find(one => one.name === message.kind) as RecordShape
     return `[from |-> ${from}, to |-> ${to}, message |-> ${oneLine(valueCode(shape, message, module))}]`
   })
-  const monitorFields = monitors.map(({ machine }, i) => `${machine.name} |-> ${state(machine.name, monitorStates[i] as MachineState)}`)
+  const monitorFields = monitors.map(
+    ({ machine }, i) => `${machine.name} |-> ${state(machine.name, monitorStates[i] as MachineState)}`,
+  )
   return [
     ...(features.links ? [handedOver] : []),
     'Init ==',

@@ -1,9 +1,13 @@
+import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
 import { killActions } from './kills.ts'
 import { steppedVariables } from './links.ts'
-import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
 
 /** The actions for timers, operator commands and crashes in the middle of a step. */
-export function inputActions(instance: ModelInstance, features: Features, operators: readonly string[]): (string | Action)[] {
+export function inputActions(
+  instance: ModelInstance,
+  features: Features,
+  operators: readonly string[],
+): (string | Action)[] {
   const { world } = instance.model
   const all = steppedVariables(features)
   const stepped = features.links ? 'Stepped(n, r, inbox)' : 'Stepped(n, r)'
@@ -54,7 +58,8 @@ export function inputActions(instance: ModelInstance, features: Features, operat
       )
   }
   if (world.kills) found.push(...killActions(instance, features, timers, operators))
-  else if (world.faults.crashes > 0 && !features.views) found.push(...crashWithinStep(instance, features, timers, operators))
+  else if (world.faults.crashes > 0 && !features.views)
+    found.push(...crashWithinStep(instance, features, timers, operators))
   return found
 }
 

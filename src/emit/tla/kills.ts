@@ -1,6 +1,6 @@
 import { signalsAfterKill } from '../../lang/typed.ts'
-import { steppedVariables, noSignals } from './links.ts'
 import { type Action, action, type Features, type ModelInstance } from './instance.ts'
+import { noSignals, steppedVariables } from './links.ts'
 
 /** The actions that `kills` adds to those of `crashes`. `operators` name the choices of each `operator` line. */
 export function killActions(
@@ -57,7 +57,12 @@ function killed(features: Features): string {
   ].join('\n')
 }
 
-function killWithin(instance: ModelInstance, features: Features, timers: boolean, operators: readonly string[]): Action {
+function killWithin(
+  instance: ModelInstance,
+  features: Features,
+  timers: boolean,
+  operators: readonly string[],
+): Action {
   const { duplicating, timersEarly, faults } = instance.model.world
   const left = features.budgets.size > 0 ? 'left' : '<<>>'
   const up = features.links ? "Up(n) /\\ inbox' = inbox" : 'Up(n)'

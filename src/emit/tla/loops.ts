@@ -1,9 +1,9 @@
 import type { TStmt } from '../../lang/typed.ts'
-import { apply, at, atom, type Code, ifElse, infix, letIn, letRecursive, emptyTuple, prec } from './code.ts'
+import { apply, at, atom, type Code, emptyTuple, ifElse, infix, letIn, letRecursive, prec } from './code.ts'
 import { itemsOf } from './collections.ts'
 import { expr } from './expr.ts'
 import type { Scope } from './scope.ts'
-import { type Body, changesOf, statements, type Continuation } from './stmt.ts'
+import { type Body, type Continuation, changesOf, statements } from './stmt.ts'
 
 /** Translates a loop to a recursive operator of the variables that its body changes. The base case is the continuation. */
 export function loop(stmt: TStmt & { kind: 'for' | 'while' }, scope: Scope, then: Continuation, body: Body): Code {
@@ -20,7 +20,10 @@ function forLoop(stmt: TStmt & { kind: 'for' }, scope: Scope, then: Continuation
   const [first, second] = stmt.slots
   const [bound, round] = first ? inner.bind(first) : inner.name('each')
   const inside = second ? round.substitute(second.slot, at(atom(sourceName), atom(bound))) : round
-  const next: Continuation = { code: after => apply(name, apply('Tail', atom(items)), ...changes.asArgs(after)), short: true }
+  const next: Continuation = {
+    code: after => apply(name, apply('Tail', atom(items)), ...changes.asArgs(after)),
+    short: true,
+  }
   const definition = ifElse(
     infix(atom(items), '=', emptyTuple, prec.compare),
     then.code(inner),

@@ -11,10 +11,10 @@ import {
   infix,
   junction,
   letIn,
+  prec,
   quoted,
   record,
   setOf,
-  prec,
 } from './code.ts'
 import { expr } from './expr.ts'
 import { comment, type Module } from './module.ts'

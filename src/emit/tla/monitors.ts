@@ -1,7 +1,7 @@
 import type { Value } from '../../core/value.ts'
+import type { Features, ModelInstance } from './instance.ts'
 import type { Module } from './module.ts'
 import { oneLine, settings } from './nodes.ts'
-import type { Features, ModelInstance } from './instance.ts'
 
 /** The operators that pass emitted signals to the monitors. */
 export function monitorOperators({ model, monitors }: ModelInstance, features: Features, module: Module): string {

@@ -1,5 +1,5 @@
-import { steppedVariables, noSignals } from './links.ts'
 import { type Action, action, type Features, spendBudget } from './instance.ts'
+import { noSignals, steppedVariables } from './links.ts'
 
 /** Defines `Together`, `Reaches` and `Healed`, which describe the connectivity of the network. */
 export function reachOperators(features: Features): string {
@@ -23,7 +23,8 @@ export function networkFaults(features: Features): (string | Action)[] {
   if (features.parts) {
     const spent = spendBudget('partitions', features)
     const all = steppedVariables(features)
-    const connect = (to: string) => (features.views ? [`Reconnected(${to})`] : [`parts' = ${to}`, ...noSignals(features)])
+    const connect = (to: string) =>
+      features.views ? [`Reconnected(${to})`] : [`parts' = ${to}`, ...noSignals(features)]
     const primed = ['parts', ...(features.views ? all : features.monitors ? ['failed'] : [])]
     found.push(splits(features))
     add(

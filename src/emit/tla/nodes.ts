@@ -3,8 +3,8 @@ import type { Node } from '../../core/stack.ts'
 import type { Value } from '../../core/value.ts'
 import { print } from '../layout.ts'
 import { atom, type Code, quoted, record, setOf, tuple } from './code.ts'
-import type { Module } from './module.ts'
 import type { Features, ModelInstance } from './instance.ts'
+import type { Module } from './module.ts'
 import { valueCode } from './values.ts'
 
 /** Defines the node ids, their configurations, the step of a node's stack, and the state that survives a crash. */

@@ -1,6 +1,6 @@
 import { isPlain } from '../../core/shape.ts'
 import type { TPattern } from '../../lang/typed.ts'
-import { at, atom, type Code, dot, infix, emptyTuple, quoted, prec } from './code.ts'
+import { at, atom, type Code, dot, emptyTuple, infix, prec, quoted } from './code.ts'
 import type { Scope } from './scope.ts'
 import { scalar } from './values.ts'
 

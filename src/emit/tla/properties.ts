@@ -1,10 +1,10 @@
 import { statementsIn } from '../../lang/interpret/walk.ts'
 import type { TMachine, TProperty } from '../../lang/typed.ts'
-import { atom, dot, quoted, prec } from './code.ts'
+import { atom, dot, prec, quoted } from './code.ts'
 import { expr } from './expr.ts'
+import type { Features, ModelInstance } from './instance.ts'
 import type { Module } from './module.ts'
 import { Scope } from './scope.ts'
-import type { Features, ModelInstance } from './instance.ts'
 
 /** The TLA+ names of the model's properties. */
 export interface Properties {

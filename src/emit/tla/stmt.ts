@@ -2,14 +2,14 @@ import { hasRange } from '../../core/fits.ts'
 import type { Shape } from '../../core/shape.ts'
 import { endOf } from '../../lang/interpret/statements.ts'
 import type { RoutineCall, TBlock, TPathStep, TStmt, TValue, Type } from '../../lang/typed.ts'
-import { apply, at, atom, type Code, dot, except, guarded, ifElse, infix, letIn, quoted, setOf, prec } from './code.ts'
+import { apply, at, atom, type Code, dot, except, guarded, ifElse, infix, letIn, prec, quoted, setOf } from './code.ts'
 import { conjunction, expr, fieldOf, subject, timerCode, unmatched } from './expr.ts'
 import { loop } from './loops.ts'
 import { match } from './patterns.ts'
 import { routineCall } from './routines.ts'
 import type { Scope } from './scope.ts'
 import { call, fits, scalar } from './values.ts'
-import { assigned, fallsThrough, changesStep } from './writes.ts'
+import { assigned, changesStep, fallsThrough } from './writes.ts'
 
 /**
  * The code that follows a statement, as a function of the scope there. Statements are translated in continuation-passing style: an
@@ -37,7 +37,8 @@ export function functionBody(block: TBlock, scope: Scope): Code {
 export function statements(block: TBlock, scope: Scope, then: Continuation, body: Body): Code {
   const [stmt, ...rest] = block
   if (!stmt) return then.code(scope)
-  const after: Continuation = rest.length === 0 ? then : { code: inner => statements(rest, inner, then, body), short: false }
+  const after: Continuation =
+    rest.length === 0 ? then : { code: inner => statements(rest, inner, then, body), short: false }
   return statement(stmt, scope, after, body)
 }
 
@@ -194,7 +195,12 @@ function matchStmt(stmt: TStmt & { kind: 'match' }, scope: Scope, then: Continua
  * Translates branches that share a continuation. It becomes a local operator (a join point) of the variables that the branches may
  * change, unless it is short or at most one branch reaches it.
  */
-function withJoinPoint(branches: readonly TBlock[], scope: Scope, then: Continuation, make: (next: Continuation, scope: Scope) => Code): Code {
+function withJoinPoint(
+  branches: readonly TBlock[],
+  scope: Scope,
+  then: Continuation,
+  make: (next: Continuation, scope: Scope) => Code,
+): Code {
   if (then.short || branches.filter(fallsThrough).length <= 1) return make(then, scope)
   const changes = changesOf(branches.flat(), scope)
   const [name, outer] = scope.name('after')

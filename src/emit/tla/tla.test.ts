@@ -6,7 +6,7 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { thorough } from '../../testing/random.ts'
 import { readSpecs } from '../testing/specs.ts'
-import { emitTla, type TlaModule, tlcConfig, unsayable } from './tla.ts'
+import { emitTla, type TlaModule, tlcConfig, unsupportedFeatures } from './tla.ts'
 
 function programOf(...texts: readonly { module: string; file: string; text: string }[]): TProgram {
   const { program, diagnostics } = check(texts)
@@ -33,7 +33,8 @@ function emitUncached(model: TModel, program: TProgram): ReturnType<typeof emitT
 }
 
 const modelsIn = (program: TProgram) => [...program.modules.values()].flatMap(one => one.models)
-const isSupported = (model: TModel, program: TProgram) => unsayable(model).length === 0 && !('refused' in emit(model, program))
+const isSupported = (model: TModel, program: TProgram) =>
+  unsupportedFeatures(model).length === 0 && !('refused' in emit(model, program))
 /** `.ci/run` tries all. */
 const supportedModels = (program: TProgram) =>
   modelsIn(program).filter((one, i) => (thorough || i % 15 === 0) && isSupported(one, program))
@@ -176,29 +177,35 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
-  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('%s defines only valid TLA+ identifiers', (_, model) => {
-    const made = emit(model, shipped)
-    if ('refused' in made) throw new Error(made.refused.join())
-    const names = [...made.text.matchAll(/^([^\s\\][^(=\n]*?)(\(.*\))? ==/gm)].map(found => found[1] as string)
-    expect(names.length).toBeGreaterThan(10)
-    // A function over a set of choices is defined as `f[n \in S]`.
-    expect(names.filter(name => !/^\w+(\[.*)?$/.test(name))).toEqual([])
-  })
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))(
+    '%s defines only valid TLA+ identifiers',
+    (_, model) => {
+      const made = emit(model, shipped)
+      if ('refused' in made) throw new Error(made.refused.join())
+      const names = [...made.text.matchAll(/^([^\s\\][^(=\n]*?)(\(.*\))? ==/gm)].map(found => found[1] as string)
+      expect(names.length).toBeGreaterThan(10)
+      // A function over a set of choices is defined as `f[n \in S]`.
+      expect(names.filter(name => !/^\w+(\[.*)?$/.test(name))).toEqual([])
+    },
+  )
 
-  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('no local of %s shadows a definition', (_, model) => {
-    const { text } = emit(model, shipped) as TlaModule
-    const bare = text.replace(/\\\*.*/g, '').replace(/"[^"]*"/g, '""')
-    const defined = new Set([...bare.matchAll(/^(\w+)(?:\([^)]*\))? ==/gm)].map(found => found[1]))
-    for (const name of ['node', 'inbox', 'up', 'parts', 'cuts', 'left', 'monitor', 'failed']) defined.add(name)
-    const bound = [
-      ...[...bare.matchAll(/(?:\\[AE] |CHOOSE |\{|\[)(\w+) \\in/g)].map(found => found[1] as string),
-      ...[...bare.matchAll(/LET (?:RECURSIVE )?(\w+)/g)].map(found => found[1] as string),
-      ...[...bare.matchAll(/LAMBDA ([\w, ]+) :/g)].flatMap(found => (found[1] as string).split(', ')),
-      ...[...bare.matchAll(/^\w+\(([\w, ]+)\) ==/gm)].flatMap(found => (found[1] as string).split(', ')),
-    ]
-    // `{node[n] …`, `{S \in …` in the fixed operators are not binders; bound names begin in lower case.
-    expect(bound.filter(name => /^[a-z]/.test(name) && defined.has(name))).toEqual([])
-  })
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))(
+    'no local of %s shadows a definition',
+    (_, model) => {
+      const { text } = emit(model, shipped) as TlaModule
+      const bare = text.replace(/\\\*.*/g, '').replace(/"[^"]*"/g, '""')
+      const defined = new Set([...bare.matchAll(/^(\w+)(?:\([^)]*\))? ==/gm)].map(found => found[1]))
+      for (const name of ['node', 'inbox', 'up', 'parts', 'cuts', 'left', 'monitor', 'failed']) defined.add(name)
+      const bound = [
+        ...[...bare.matchAll(/(?:\\[AE] |CHOOSE |\{|\[)(\w+) \\in/g)].map(found => found[1] as string),
+        ...[...bare.matchAll(/LET (?:RECURSIVE )?(\w+)/g)].map(found => found[1] as string),
+        ...[...bare.matchAll(/LAMBDA ([\w, ]+) :/g)].flatMap(found => (found[1] as string).split(', ')),
+        ...[...bare.matchAll(/^\w+\(([\w, ]+)\) ==/gm)].flatMap(found => (found[1] as string).split(', ')),
+      ]
+      // `{node[n] …`, `{S \in …` in the fixed operators are not binders; bound names begin in lower case.
+      expect(bound.filter(name => /^[a-z]/.test(name) && defined.has(name))).toEqual([])
+    },
+  )
 
   test('an assignment binds a fresh name, and a failed guard skips the continuation', () => {
     const module = moduleOf(

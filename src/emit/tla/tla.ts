@@ -6,11 +6,11 @@
 
 import { whyAwaits } from '../../core/stack.ts'
 import type { TModel } from '../../lang/typed.ts'
+import { type Features, featuresOf, type ModelInstance } from './instance.ts'
 import { machineOperators } from './machine.ts'
 import { comment, Module, type TaggedRecord, taggedRecordsIn, Unsupported } from './module.ts'
 import { nodeOperators } from './nodes.ts'
 import { type Properties, properties } from './properties.ts'
-import { type Features, featuresOf, type ModelInstance } from './instance.ts'
 import { worldOperators } from './world.ts'
 
 /** A translated model, with the names that a TLC configuration needs. */
@@ -23,7 +23,7 @@ export interface TlaModule extends Properties {
 
 /** Translates a model, or lists the constructs that prevent its translation. */
 export function emitTla(instance: ModelInstance): TlaModule | { readonly refused: readonly string[] } {
-  const refused = unsayable(instance.model)
+  const refused = unsupportedFeatures(instance.model)
   if (instance.nodes.some(one => whyAwaits(one.stack))) refused.push('messages that wait (`await`)')
   if (refused.length > 0) return { refused }
   try {
@@ -47,7 +47,7 @@ export function tlcConfig(module: TlaModule, invariants: readonly string[], coun
 }
 
 /** Lists the features of a model's world that the translation does not support. */
-export function unsayable({ world }: Pick<TModel, 'world'>): string[] {
+export function unsupportedFeatures({ world }: Pick<TModel, 'world'>): string[] {
   const found: string[] = []
   if (world.clocks) found.push('timed clocks')
   if (world.running) found.push('running clocks')

@@ -2,7 +2,7 @@ import { hasRange } from '../../core/fits.ts'
 import { type EnumShape, isPlain, type Shape } from '../../core/shape.ts'
 import type { List, SortedMap, SortedSet, Value } from '../../core/value.ts'
 import type { Type } from '../../lang/typed.ts'
-import { apply, atom, type Code, infix, emptyTuple, quoted, record, setOf, prec, tuple } from './code.ts'
+import { apply, atom, type Code, emptyTuple, infix, prec, quoted, record, setOf, tuple } from './code.ts'
 import { type Module, Unsupported } from './module.ts'
 
 type Fields = Readonly<Record<string, Value>>

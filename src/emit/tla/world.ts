@@ -3,12 +3,12 @@ import { expr } from './expr.ts'
 import { faultHelpers, nodeFaults } from './faults.ts'
 import { init } from './init.ts'
 import { inputActions } from './inputs.ts'
+import type { Features, ModelInstance } from './instance.ts'
 import { linkOperators } from './links.ts'
 import type { Module } from './module.ts'
 import { monitorOperators } from './monitors.ts'
 import { networkFaults, reachOperators } from './network.ts'
 import { Scope } from './scope.ts'
-import type { Features, ModelInstance } from './instance.ts'
 import { valueCode } from './values.ts'
 import { viewOperators } from './views.ts'
 
@@ -41,7 +41,9 @@ export function worldOperators(instance: ModelInstance, features: Features, modu
     return name
   })
   const disjuncts = names.length > 0 ? names.map(name => `     \\/ ${name}`) : ['     \\/ FALSE']
-  module.write(['Next ==', ...bounds.map(name => `  /\\ ${name}`), `  /\\ ${disjuncts.join('\n').trimStart()}`].join('\n'))
+  module.write(
+    ['Next ==', ...bounds.map(name => `  /\\ ${name}`), `  /\\ ${disjuncts.join('\n').trimStart()}`].join('\n'),
+  )
 }
 
 /** Defines `Stepped` for a world without links or views. */

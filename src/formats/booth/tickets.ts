@@ -1,6 +1,6 @@
 import { renewalOf as renewal, triesFit } from '../../../gen/ticket.ts'
 import type { Span } from '../../core/diagnostic.ts'
-import { areWeights, readCount, readTime, wordsOf, prerequisiteError } from './values.ts'
+import { areWeights, prerequisiteError, readCount, readTime, wordsOf } from './values.ts'
 
 /** Times are milliseconds. */
 export interface TicketConf {
@@ -49,7 +49,7 @@ export function renewalOf({ renewalFreq, expire }: TicketConf): number {
 }
 
 /** Formats a time in booth.conf's syntax. */
-export function sayTime(ms: number): string {
+export function formatTime(ms: number): string {
   return ms % 1000 === 0 ? String(ms / 1000) : `${ms}ms`
 }
 
@@ -130,8 +130,8 @@ export function timingError(ticket: TicketConf): (Problem & { readonly at: Span;
   return {
     at,
     message:
-      `boothd does not start: ${name} tries ${retries + 1} times for ${sayTime(timeout)} s each, which is not less than ` +
-      `${spelt}, ${sayTime(interval)} s`.replaceAll('ms s', ' ms'),
-    hint: whole > 0 ? `timeout = ${sayTime(whole)}, or ${other}` : other,
+      `boothd does not start: ${name} tries ${retries + 1} times for ${formatTime(timeout)} s each, which is not less than ` +
+      `${spelt}, ${formatTime(interval)} s`.replaceAll('ms s', ' ms'),
+    hint: whole > 0 ? `timeout = ${formatTime(whole)}, or ${other}` : other,
   }
 }

@@ -1,4 +1,4 @@
-import { mostRatio } from '../packed.ts'
+import { maxCompressionRatio } from '../packed.ts'
 
 /** Bytes that may be decompressed at any ratio: a log that repeats one line shrinks ten thousand times. */
 export const ratioAllowance: number = 256 * 2 ** 20
@@ -28,7 +28,7 @@ export class RatioLimit {
 
   /** Raises the limit for a file of this size on disk. */
   credit(bytes: number): void {
-    this.#left += bytes * mostRatio
+    this.#left += bytes * maxCompressionRatio
   }
 
   /** Throws at the limit. No debt remains, so the next file is read on its own credit. */
@@ -36,7 +36,7 @@ export class RatioLimit {
     this.#left -= cost
     if (this.#left >= 0) return
     this.#left = 0
-    throw new Error(`the limit of the compression ratio, ${mostRatio} to 1, is reached: decompress it first`)
+    throw new Error(`the limit of the compression ratio, ${maxCompressionRatio} to 1, is reached: decompress it first`)
   }
 
   async *charging(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -184,7 +184,7 @@ export class PackedWriter {
   }
   /** Writes latin1 text. Throws `Unsendable` for a character above U+00FF. */
   text(text: string): this {
-    narrow(text)
+    checkLatin1(text)
     latin1Write.call(this.#bytes, text, this.#at)
     this.#at += text.length
     return this
@@ -196,7 +196,7 @@ export class PackedWriter {
 }
 
 /** Throws `Unsendable` if the text has a character above U+00FF. */
-export function narrow(text: string): void {
+export function checkLatin1(text: string): void {
   const wide = /[^\0-\xff]/.exec(text)
   if (wide) throw new Unsendable(`${JSON.stringify(wide[0])} is more than a byte`)
 }

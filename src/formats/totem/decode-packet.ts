@@ -7,8 +7,8 @@ import {
   largestDatagram,
   type Mcast,
   magic,
-  mostMembers,
-  mostRetransmits,
+  maxMembers,
+  maxRetransmits,
   type OrfToken,
   type Packet,
   sizes,
@@ -84,7 +84,7 @@ function readOrfToken(header: Header, reader: PackedReader): OrfToken {
     backlog: reader.u32(),
     fcc: reader.u32(),
     retransFlg: reader.i32(),
-    rtrList: reader.list(reader.count(mostRetransmits), sizes.retransmit, () => ({
+    rtrList: reader.list(reader.count(maxRetransmits), sizes.retransmit, () => ({
       ring: reader.ring(),
       seq: reader.u32(),
     })),
@@ -125,8 +125,8 @@ function readEncapsulated(bytes: Uint8Array, { header, reader }: ParsedHeader): 
 
 function readJoin(header: Header, reader: PackedReader): Join {
   const systemFrom = reader.u32()
-  const procs = reader.count(mostMembers)
-  const faileds = reader.count(mostMembers)
+  const procs = reader.count(maxMembers)
+  const faileds = reader.count(maxMembers)
   const ringSeq = reader.sequence()
   const nodes = (count: number) => reader.list(count, 4, () => reader.u32())
   return { kind: 'Join', header, systemFrom, ringSeq, procList: nodes(procs), failedList: nodes(faileds) }
@@ -139,7 +139,7 @@ function readCommitToken(header: Header, reader: PackedReader): CommitToken {
   const indexAt = reader.offset
   const membIndex = reader.u32()
   const countAt = reader.offset
-  const count = reader.count(mostMembers)
+  const count = reader.count(maxMembers)
   if (count === 0) throw new Malformed('no members', countAt)
   if (membIndex > count) throw new Malformed('index out of range', indexAt)
   const addr = reader.list(count, 4, () => reader.u32())

@@ -8,8 +8,8 @@ import {
   largestDatagram,
   type Mcast,
   magic,
-  mostMembers,
-  mostRetransmits,
+  maxMembers,
+  maxRetransmits,
   type OrfToken,
   type Packet,
   sizes,
@@ -60,7 +60,7 @@ function writeHeader(type: number, encapsulated: number, header: Header, size: n
 }
 
 function writeOrfToken(token: OrfToken): Uint8Array {
-  const count = within(token.rtrList.length, 0, mostRetransmits)
+  const count = within(token.rtrList.length, 0, maxRetransmits)
   const size = sizes.OrfToken + sizes.retransmit * count
   const writer = writeHeader(types.OrfToken, encapsulation.none, token.header, size)
   writer.u32(token.seq).u32(token.tokenSeq).u32(token.aru).u32(token.aruAddr).ring(token.ring)
@@ -81,8 +81,8 @@ function writeMcast(mcast: Mcast): Uint8Array {
 }
 
 function writeJoin(join: Join): Uint8Array {
-  const procs = within(join.procList.length, 0, mostMembers)
-  const faileds = within(join.failedList.length, 0, mostMembers)
+  const procs = within(join.procList.length, 0, maxMembers)
+  const faileds = within(join.failedList.length, 0, maxMembers)
   const writer = writeHeader(types.Join, encapsulation.none, join.header, sizes.Join + 4 * (procs + faileds))
   writer.u32(join.systemFrom).u32(procs).u32(faileds).sequence(join.ringSeq)
   for (const node of join.procList) writer.u32(node)
@@ -91,7 +91,7 @@ function writeJoin(join: Join): Uint8Array {
 }
 
 function writeCommitToken(token: CommitToken): Uint8Array {
-  const count = within(token.addr.length, 1, mostMembers)
+  const count = within(token.addr.length, 1, maxMembers)
   if (token.membList.length !== count) throw new Unsendable('not one entry for each member')
   const size = sizes.CommitToken + sizes.commitMember * count
   const writer = writeHeader(types.CommitToken, encapsulation.none, token.header, size)

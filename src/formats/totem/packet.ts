@@ -37,7 +37,7 @@ export interface OrfToken {
   readonly fcc: number
   /** Signed 32 bits. */
   readonly retransFlg: number
-  /** At most `mostRetransmits`. */
+  /** At most `maxRetransmits`. */
   readonly rtrList: readonly RetransmitItem[]
 }
 
@@ -81,9 +81,9 @@ export interface Join {
   readonly header: Header
   readonly systemFrom: number
   readonly ringSeq: number
-  /** In the sender's order; at most `mostMembers`. */
+  /** In the sender's order; at most `maxMembers`. */
   readonly procList: readonly number[]
-  /** In the sender's order; at most `mostMembers`. */
+  /** In the sender's order; at most `maxMembers`. */
   readonly failedList: readonly number[]
 }
 
@@ -103,7 +103,7 @@ export interface CommitToken {
   readonly retransFlg: number
   /** How many entries are filled in: from 0 to the number of members. */
   readonly membIndex: number
-  /** From 1 to `mostMembers`. */
+  /** From 1 to `maxMembers`. */
   readonly addr: readonly number[]
   /** One entry for each member in `addr`, including those that are not yet filled in. */
   readonly membList: readonly CommitEntry[]
@@ -134,8 +134,8 @@ export const sizes = {
   HoldCancel: 25,
 } as const
 /** RETRANSMIT_ENTRIES_MAX of totemsrp.c. */
-export const mostRetransmits = 30
+export const maxRetransmits = 30
 /** PROCESSOR_COUNT_MAX of coroapi.h. */
-export const mostMembers = 384
+export const maxMembers = 384
 /** The largest message of knet, in bytes; a UDP datagram holds a little less. */
 export const largestDatagram = 65_536

@@ -1,8 +1,8 @@
 import {
   type ByteOrder,
+  checkLatin1,
   latin1Slice,
   Malformed,
-  narrow,
   PackedReader,
   PackedWriter,
   plain,
@@ -124,7 +124,7 @@ export function latin1(bytes: Uint8Array): string {
 
 /** One byte for each character; `Unsendable` from U+0100 on. */
 export function bytesOfLatin1(text: string): Uint8Array {
-  narrow(text)
+  checkLatin1(text)
   return plain(Buffer.from(text, 'latin1'))
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/machine.ts'
-import type { NodePicture, Story, StoryStep } from '../../report/story.ts'
+import type { NodeSnapshot, Story, StoryStep } from '../../report/story.ts'
 import type { IncidentEvent } from './chapter.ts'
 import type { Incident } from './incident.ts'
 
@@ -11,7 +11,7 @@ export function pictureOf(title: string, { tellers, events, answers, causes }: I
   const telling = new Set(tellers.map(({ node }) => node))
   const all = [...new Set([...telling, ...events.flatMap(({ members = [] }) => members)])].sort((a, b) => a - b)
   const nodes = all.length > mostLanes ? all.filter(id => telling.has(id)).slice(0, mostLanes) : all
-  const start = nodes.map((): NodePicture => ({ up: true, phase: '', fields: {} }))
+  const start = nodes.map((): NodeSnapshot => ({ up: true, phase: '', fields: {} }))
   const pictures = [...start]
   /** Whom each node with a log was with when it last told. */
   const rings = new Map<NodeId, readonly NodeId[]>()
@@ -20,8 +20,8 @@ export function pictureOf(title: string, { tellers, events, answers, causes }: I
 
   function step(event: IncidentEvent): StoryStep {
     const { members, by, text, at } = event
-    const changed: (NodePicture & { node: number })[] = []
-    const set = (id: NodeId, picture: NodePicture) => {
+    const changed: (NodeSnapshot & { node: number })[] = []
+    const set = (id: NodeId, picture: NodeSnapshot) => {
       const node = nodes.indexOf(id)
       if (node < 0) return
       pictures[node] = picture

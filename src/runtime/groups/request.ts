@@ -3,7 +3,7 @@ import { type Frame, frameKind } from '../../formats/control-frames.ts'
 import { groupBytes, longestGroup } from '../../formats/group-name.ts'
 import type { RingId } from '../../formats/totem/bytes.ts'
 import { longestViewGroup, viewPrefix } from '../../specs/externs/view-messages.ts'
-import { firstError, placeOf } from '../../trace/json-place.ts'
+import { firstError, offsetOf } from '../../trace/json-offset.ts'
 import type { JsonPath } from '../../trace/values.ts'
 import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
@@ -164,7 +164,7 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
   } catch {
     return { error: 'invalid JSON', offset: firstError(line) }
   }
-  const bad: Bad = (error, ...path) => ({ error, offset: placeOf(line, path) })
+  const bad: Bad = (error, ...path) => ({ error, offset: offsetOf(line, path) })
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return bad('a request must be an object')
   const request = json as Record<string, unknown>
   const verb = request.do

@@ -3,7 +3,7 @@ import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
-import { mostSatellites } from '../../formats/satellite-options.ts'
+import { maxSatellites } from '../../formats/satellite-options.ts'
 import { parentEnd, type Receiver, receiverIn } from '../../specs/stacks.ts'
 import type { MachineConfig } from '../control/configure.ts'
 import type { Service } from '../daemon/service.ts'
@@ -19,7 +19,7 @@ import type { SatellitesFile } from './satellites-file.ts'
 
 /** What the list of satellites says to the machine `Parent`. */
 export function parentConfig({ satellites, capacities, ring }: SatellitesFile): MachineConfig {
-  const all = capacities.size === 0 ? [] : ring.map(id => [id, capacities.get(id) ?? mostSatellites] as const)
+  const all = capacities.size === 0 ? [] : ring.map(id => [id, capacities.get(id) ?? maxSatellites] as const)
   // Only those that are named are waited for, so the others need not run Muster. To name none would mean all.
   const parents = all.filter(([, capacity]) => capacity > 0)
   return {

@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { mostSatellites, type SatelliteConf } from '../../formats/satellite-options.ts'
+import { maxSatellites, type SatelliteConf } from '../../formats/satellite-options.ts'
 
 export type { SatelliteConf }
 
@@ -97,7 +97,7 @@ export function parseSatellites(text: string, file: string): SatellitesFile | Mi
   if (key === undefined) return { wrong: [`${file}: missing a key line, as in: key /etc/corosync/authkey`] }
   if (satellites.size === 0)
     return { wrong: [`${file}: missing a satellite line, as in: satellite 101 10.0.1.1:5420 1 2`] }
-  if (satellites.size > mostSatellites) return { wrong: [`${file}: more than ${mostSatellites} satellites`] }
+  if (satellites.size > maxSatellites) return { wrong: [`${file}: more than ${maxSatellites} satellites`] }
   return { file, key, satellites, ring: [], capacities: new Map() }
 }
 

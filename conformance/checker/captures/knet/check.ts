@@ -1,7 +1,7 @@
 import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
-import { type CaptureJudgement, judgeCapture, nothingToRead, type WireLaws } from '../judge.ts'
-import { timelineRecorder } from './story.ts'
+import { type CaptureJudgement, checkCapture, nothingToRead, type WireLaws } from '../judge.ts'
 import type { Survey } from './survey.ts'
+import { timelineRecorder } from './timeline.ts'
 import { type Unread, unwrap } from './unwrap.ts'
 
 const keyFile = 'the key is /etc/corosync/authkey on any node, unless corosync.conf names a keyfile'
@@ -23,7 +23,7 @@ export function checkKnet(
     return one
   }
   // An iterator without `return` stays open when the check stops early.
-  const verdict = judgeCapture({ [Symbol.iterator]: () => ({ next }) }, laws, survey.begin)
+  const verdict = checkCapture({ [Symbol.iterator]: () => ({ next }) }, laws, survey.begin)
   while (!next().done);
   const knet = recorder.end()
   if (knet.frames === 0) return undetermined({ ...verdict, notes: [] }, describeMissingKey(survey, keys))

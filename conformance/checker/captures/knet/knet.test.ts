@@ -8,9 +8,9 @@ import type { Datagram } from '../../../../src/formats/pcap.ts'
 import { encodePacket } from '../../../../src/formats/totem/encode-packet.ts'
 import type { RingDatagram } from '../decode.ts'
 import { formed, type Sent, token } from '../testing/ring.ts'
-import { timelineRecorder } from './story.ts'
-import { survey } from './survey.ts'
 import { reportKnet } from './report.ts'
+import { survey } from './survey.ts'
+import { timelineRecorder } from './timeline.ts'
 import { type Unread, unwrap } from './unwrap.ts'
 
 const keys = [Buffer.alloc(128, 1), Buffer.alloc(256, 2)]

@@ -1,5 +1,5 @@
 import type { Outage } from './outages.ts'
-import type { KnetStory, LinkFailure } from './story.ts'
+import type { KnetTimeline, LinkFailure } from './timeline.ts'
 
 interface Event {
   readonly after: number
@@ -9,7 +9,7 @@ interface Event {
 const maxReported = 60
 
 /** Formats the link and ring events of a capture in chronological order. */
-export function reportKnet(story: KnetStory): string[] {
+export function reportKnet(story: KnetTimeline): string[] {
   const { links, crypto, compression, begin } = story
   const setup = [
     ...(links.length > 0 ? [named('link', links)] : []),
@@ -28,7 +28,7 @@ export function reportKnet(story: KnetStory): string[] {
   ]
 }
 
-function eventsOf(story: KnetStory): Event[] {
+function eventsOf(story: KnetTimeline): Event[] {
   const { crypto, rings, leaves, failures } = story
   const event = (after: number, ...lines: string[]) => ({ after, lines })
   return [
@@ -37,7 +37,9 @@ function eventsOf(story: KnetStory): Event[] {
       members ? [event(from, `ring ${ring} forms with ${named('node', members)}`)] : [],
     ),
     ...leaves.map(({ node, after }) => event(after, `node ${node} sends a leave message`)),
-    ...failures.map(one => event(one.from, describeFailure(one), ...describeMoves(one.outages), ...describeEffect(one, story))),
+    ...failures.map(one =>
+      event(one.from, describeFailure(one), ...describeMoves(one.outages), ...describeEffect(one, story)),
+    ),
     ...failures
       .filter(one => one.ended)
       .map(one => event(one.until, `link ${one.link} is up, after ${span(one.until - one.from)}`)),
@@ -72,7 +74,7 @@ function describeMoves(outages: readonly Outage[]): string[] {
   ]
 }
 
-function describeEffect({ kept, formed, from, until }: LinkFailure, { rings }: KnetStory): string[] {
+function describeEffect({ kept, formed, from, until }: LinkFailure, { rings }: KnetTimeline): string[] {
   if (kept !== undefined) return [`ring ${kept} continues: no membership change`]
   if (formed.length > 0) return [`the membership changes meanwhile: ${named('ring', formed)}`]
   const before = rings.findLast(one => one.from <= from && one.until < until)

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../../src/core/machine.ts'
 import type { CaptureFault, Datagram, Endpoint } from '../../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../../src/formats/totem/decode-packet.ts'
 import { hasTotemMagic } from '../decode.ts'
-import { clearFrame, isSigned, decrypter } from './decrypt.ts'
+import { clearFrame, decrypter, isSigned } from './decrypt.ts'
 
 /** The facts that a first pass over a knet capture collects for the second. */
 export interface Survey {

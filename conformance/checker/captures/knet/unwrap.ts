@@ -4,7 +4,7 @@ import { type Reassembly, reassembly } from '../../../../src/formats/knet/fragme
 import type { Data } from '../../../../src/formats/knet/frame.ts'
 import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
 import type { RingDatagram } from '../decode.ts'
-import { clearFrame, isSigned, notEncrypted, type DecryptedFrame, decrypter } from './decrypt.ts'
+import { clearFrame, type DecryptedFrame, decrypter, isSigned, notEncrypted } from './decrypt.ts'
 import { type Survey, socketOf } from './survey.ts'
 
 /** Why a knet packet yields no Totem message. `sealed` means that no key decrypts or authenticates it. */

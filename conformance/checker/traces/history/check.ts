@@ -4,11 +4,11 @@ import { listed } from '../../../../src/report/check-text.ts'
 import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
 import { type Claim, claimsOf, type Subject } from './claims.ts'
 import { isStart, locationOf, receivedIn, rejectionAt, type Step } from './history.ts'
+import { checkLiveness } from './liveness.ts'
 import { LocalState } from './local-states.ts'
 import { Observer, Untraced } from './observer.ts'
 import type { Order } from './order.ts'
-import { checkLiveness } from './liveness.ts'
-import { type Finding, checkSafety } from './safety.ts'
+import { checkSafety, type Finding } from './safety.ts'
 
 /** Checks every property against a history whose steps have already been validated. */
 export function checkHistory(subject: Subject, order: Order, before: Coverage): Judgement {
@@ -19,7 +19,10 @@ export function checkHistory(subject: Subject, order: Order, before: Coverage): 
     return { name, kind: property?.temporal ?? 'monitor', model: model.name, outcome, detail }
   })
   const coverage = {
-    ...before, model: subject.model.name, order: order.by, outcomes,
+    ...before,
+    model: subject.model.name,
+    order: order.by,
+    outcomes,
     properties: outcomes.filter(one => one.outcome === 'held' || one.outcome === 'violated').map(one => one.name),
     notes: [...before.notes, ...notesOn(subject, order), ...unconfirmedSignals(subject)],
   }
@@ -36,7 +39,8 @@ export function neverSent(step: Step): Rejection {
   const got = receivedIn(step)
   return rejectionAt(step, {
     why: `node ${got?.from} has sent no such message to node ${step.node.self}`,
-    expected: `a message that node ${got?.from} sent before`, found: show(got?.message),
+    expected: `a message that node ${got?.from} sent before`,
+    found: show(got?.message),
   })
 }
 

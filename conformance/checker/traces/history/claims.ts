@@ -5,7 +5,7 @@ import type { FieldRead } from '../../../../src/explore/model/closed.ts'
 import type { TExpr, TGroup, TMachine, TModel, TProperty, TWorld } from '../../../../src/lang/typed.ts'
 import { modelsOf } from '../../../../src/specs/load.ts'
 import { reachesOtherNodes } from '../reads.ts'
-import { absentFrom, type Groups, groupOf, groupsOf, expectsViolation } from './groups.ts'
+import { absentFrom, expectsViolation, type Groups, groupOf, groupsOf } from './groups.ts'
 import { type History, receivedIn } from './history.ts'
 import type { Specs } from './specs.ts'
 
@@ -93,14 +93,19 @@ function settingOf(model: TModel, { history, groupNames }: Subject, untraced: re
   const members = new Map(
     firsts.map(({ node: { self, stack } }) => {
       const runs = (group: TGroup) => group.stack.name === stack.name
-      return [self, model.groups.find(one => runs(one) && one.name === groupNames?.get(self)) ?? groupOf(model, self, runs)]
+      return [
+        self,
+        model.groups.find(one => runs(one) && one.name === groupNames?.get(self)) ?? groupOf(model, self, runs),
+      ]
     }),
   )
   const lacking = (nodes: readonly NodeId[]) =>
     nodes.length > 0 ? `it needs all nodes, and there is no trace of node ${nodes.slice(0, 8).join(', ')}` : undefined
   const resumed = firsts.find(step => step.incarnation > 0)
   return {
-    model, groups: groupsOf(model, members), partial: lacking(untraced),
+    model,
+    groups: groupsOf(model, members),
+    partial: lacking(untraced),
     incomplete:
       lacking(absentFrom(model, members).map(([node]) => node)) ??
       (resumed && `node ${resumed.node.self} ran before its trace begins`),
@@ -118,7 +123,14 @@ function ofMonitor({ name, handlers }: TMachine, { model, groups, partial, incom
   const tick = model.world.running?.tells?.name
   const timed = tick !== undefined && handlers.some(one => one.shape?.name === tick)
   return {
-    name, model, groups, fields: [], monitors: [name], local: false, notBinding: undefined, uncertainty: incomplete,
+    name,
+    model,
+    groups,
+    fields: [],
+    monitors: [name],
+    local: false,
+    notBinding: undefined,
+    uncertainty: incomplete,
     obstacle: timed ? `it handles ${tick}, which only a simulation emits` : partial,
   }
 }
@@ -134,12 +146,12 @@ function ofProperty(property: TProperty, { model, groups, partial, incomplete }:
     : undefined
   return {
     name,
-      model,
-      property,
-      groups,
-      monitors,
-      fields: reads.flatMap(one => one.fields),
-      local: over?.length === 1 && !model.world.views,
+    model,
+    property,
+    groups,
+    monitors,
+    fields: reads.flatMap(one => one.fields),
+    local: over?.length === 1 && !model.world.views,
     obstacle: network ?? (over ? empty && `no node of ${empty} has a trace here` : partial),
     notBinding: undefined,
     uncertainty: over ? undefined : incomplete,

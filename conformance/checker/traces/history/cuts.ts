@@ -3,7 +3,7 @@ import { show } from '../../../../src/explore/model/difference.ts'
 import { siteOf } from '../properties.ts'
 import { type History, locationOf, type Step } from './history.ts'
 import type { LocalState } from './local-states.ts'
-import { type Cut, type Failure, fieldOf, type Observer, formatMonitor } from './observer.ts'
+import { type Cut, type Failure, fieldOf, formatMonitor, type Observer } from './observer.ts'
 import type { Order } from './order.ts'
 
 /** The result for an invariant or a monitor over the interleavings that the traces allow. */
@@ -64,7 +64,8 @@ export class Lattice {
     while (level.length > 0) {
       const moves = level.flatMap(cut => this.#enabled(cut).map(nodeIndex => ({ cut, nodeIndex })))
       if (moves.length === 0) return { violation, avoidable: true, complete, evaluated: this.#evaluated }
-      if (!local && complete) left += cutBudget.perStep - moves.length * (moves.length > 1 ? weightOf(level[0] as Cut) : 1)
+      if (!local && complete)
+        left += cutBudget.perStep - moves.length * (moves.length > 1 ? weightOf(level[0] as Cut) : 1)
       complete &&= left > 0
       const tried = local || !complete ? moves.slice(0, 1) : moves
       level = distinct(tried.flatMap(({ cut, nodeIndex }) => passed(this.#observer.after(cut, nodeIndex), nodeIndex)))

@@ -63,7 +63,18 @@ export function locationOf({ file, line }: { readonly file: string; readonly lin
 
 export function rejectionAt(step: Step, more: Pick<Rejection, 'why'> & Partial<Rejection>): Rejection {
   const { file, line, incarnation, index, time = 0 } = step
-  return { file, line, column: 1, node: step.node.self, incarnation, index, time, input: describeInput(step), way: [], ...more }
+  return {
+    file,
+    line,
+    column: 1,
+    node: step.node.self,
+    incarnation,
+    index,
+    time,
+    input: describeInput(step),
+    way: [],
+    ...more,
+  }
 }
 
 function describeInput({ action }: Step): string {

@@ -3,7 +3,7 @@ import { initialState, type NodeState, type NodeStep, nodeStep } from '../../../
 import { crashed } from '../../../../src/explore/world/successor.ts'
 import type { TWorld } from '../../../../src/lang/typed.ts'
 import { type History, isStart, type Step, signalsOf } from './history.ts'
-import { noProgress, type ViewProgress, progressAfter, unsettled } from './views.ts'
+import { noProgress, progressAfter, unsettled, type ViewProgress } from './views.ts'
 
 /** A trace shows neither when a node crashed, nor whether a stop is a fault or the end of the run. An interpretation decides both. */
 export interface Interpretation {
@@ -39,13 +39,17 @@ export class LocalState {
     const { node, action, kept } = this.step
     const fresh = !before || isStart(this.step)
     const from = fresh ? initialState(node, kept) : before.state
-    const made = typeof action === 'string' ? undefined : nodeStep(node, from, action.input, { machine: action.machine })
+    const made =
+      typeof action === 'string' ? undefined : nodeStep(node, from, action.input, { machine: action.machine })
     this.state = made?.state ?? initialState(node, from)
     this.signals = made ? signalsOf(made) : crashed
     this.effects = made?.effects ?? []
     const { views, gone, faults } = source.world ?? {}
-    this.progress = views ? progressAfter(fresh ? noProgress : before.progress, this.step, this.signals, views) : noProgress
-    this.#running = made !== undefined && (fresh || before.#running) && !this.signals.some(one => one.kind === gone?.name)
+    this.progress = views
+      ? progressAfter(fresh ? noProgress : before.progress, this.step, this.signals, views)
+      : noProgress
+    this.#running =
+      made !== undefined && (fresh || before.#running) && !this.signals.some(one => one.kind === gone?.name)
     // Where nodes boot one by one, a node comes up with its first view.
     this.up = this.#running && !(views && faults?.restarts && !this.progress.view)
   }

@@ -53,7 +53,10 @@ export class Observer {
       },
       up: node => this.#at(node).up,
       monitorField: (monitor, name) => (this.#cut.monitors[claim.monitors.indexOf(monitor)] as unknown as Fields)[name],
-      paused: () => false, healed: false, settled: true, connected: () => false,
+      paused: () => false,
+      healed: false,
+      settled: true,
+      connected: () => false,
     }
     this.environment = environment(program, claim.groups, this.view)
   }
@@ -102,7 +105,8 @@ export class Observer {
         const refused = effects.find(effect => effect.kind === 'failed')
         if (refused)
           failed ??= {
-            property: refused.property, site: machine.sites[refused.site],
+            property: refused.property,
+            site: machine.sites[refused.site],
             why: `the monitor ${machine.name} rejects ${show(signal)} at node ${at}`,
             seen: formatMonitor(machine.name, monitors[i] as MachineState),
           }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
-import { type History, messageKey, locationOf, receivedIn, type Step } from './history.ts'
+import { type History, locationOf, messageKey, receivedIn, type Step } from './history.ts'
 
 /** The partial order of the steps of different nodes. */
 export interface Order {

@@ -1,15 +1,15 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import type { Event } from '../../../../src/trace/format.ts'
-import type { LinePlace } from '../../../../src/trace/read.ts'
-import type { Life, Replayed } from '../life.ts'
-import { sentKeysOf, type Step } from './history.ts'
+import type { LineLocation } from '../../../../src/trace/read.ts'
+import type { Incarnation, Replayed } from '../incarnation.ts'
+import { type Step, sentKeysOf } from './history.ts'
 
 /** Adds an event of a generated node to a history, after it has been replayed. */
 export function record(
   history: Map<NodeId, Step[]>,
-  life: Life,
+  life: Incarnation,
   event: Event,
-  at: LinePlace,
+  at: LineLocation,
   replayed: Replayed,
 ): void {
   const { outside, step, kept, unsaved } = replayed
@@ -19,7 +19,14 @@ export function record(
   // A step is recorded, then stored, and only then takes effect. If it was not stored, it did not happen.
   if (unsaved) steps.pop()
   steps.push({
-    file: at.file, line: at.line, incarnation: life.header.incarnation, index: event.index, time: event.time,
-    node: life.configured(), action: outside ?? 'stop', kept, sentKeys: step ? sentKeysOf(life.self, step) : [],
+    file: at.file,
+    line: at.line,
+    incarnation: life.header.incarnation,
+    index: event.index,
+    time: event.time,
+    node: life.configured(),
+    action: outside ?? 'stop',
+    kept,
+    sentKeys: step ? sentKeysOf(life.self, step) : [],
   })
 }

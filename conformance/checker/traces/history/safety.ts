@@ -6,7 +6,7 @@ import type { TWorld } from '../../../../src/lang/typed.ts'
 import type { Outcome, Rejection } from '../judgement.ts'
 import { Lattice, type SearchResult } from './cuts.ts'
 import { type History, locationOf, rejectionAt, type Step } from './history.ts'
-import { leftBehind, LocalState, type Interpretation, interpret } from './local-states.ts'
+import { type Interpretation, interpret, LocalState, leftBehind } from './local-states.ts'
 import type { Observer } from './observer.ts'
 import type { Order } from './order.ts'
 
@@ -17,15 +17,25 @@ export function checkSafety(observer: Observer, history: History, order: Order):
   const { model, notBinding, uncertainty, property: claimed } = observer.claim
   const behind = claimed ? leftBehind(history, model.world) : []
   const search = (interpretation: Interpretation) =>
-    new Lattice(observer, interpret(history, { ...interpretation, gone: new Set([...behind, ...interpretation.gone]) }), order).search()
+    new Lattice(
+      observer,
+      interpret(history, { ...interpretation, gone: new Set([...behind, ...interpretation.gone]) }),
+      order,
+    ).search()
   const first = search({ gone: new Set() })
   const { violation } = first
   if (!violation) return held(first, uncertainty && `as far as the traces show, but ${uncertainty}`)
   const fails = `${violation.property} fails at ${locationOf(violation.step)}`
-  let unsure = uncertainty ?? (model.begins && `the model claims it only from ${model.begins.name} on`) ?? orderUncertainty(first)
+  let unsure =
+    uncertainty ?? (model.begins && `the model claims it only from ${model.begins.name} on`) ?? orderUncertainty(first)
   // A terminated node is discounted only if the model has crashes or the property reads `up`. Otherwise its decisions still stand.
   const crashesCount = crashesIn(model.world) || (claimed !== undefined && readsOf(claimed.condition).up)
-  for (const { interpretation, description, certain } of interpretationsOf(history, order, model.world, violation.step)) {
+  for (const { interpretation, description, certain } of interpretationsOf(
+    history,
+    order,
+    model.world,
+    violation.step,
+  )) {
     if (unsure && !(certain && crashesCount)) break
     const other = search(interpretation)
     if (!other.violation && certain && crashesCount) return held(other, description)
@@ -47,7 +57,8 @@ export function checkSafety(observer: Observer, history: History, order: Order):
 const remedy = 'log timestamps from one clock, or use one file for all nodes'
 
 function held({ complete, evaluated }: SearchResult, description?: string): Finding {
-  if (!evaluated) return { outcome: 'not judged', detail: 'the members of the views never all received the same messages' }
+  if (!evaluated)
+    return { outcome: 'not judged', detail: 'the members of the views never all received the same messages' }
   const some = complete ? '' : `in the orders that were tried; the traces allow too many (${remedy})`
   return { outcome: 'held', detail: [description, some].filter(Boolean).join(', ') }
 }
@@ -70,16 +81,22 @@ function* interpretationsOf(history: History, order: Order, world: TWorld, faili
   const nodes = (which: (last: Step) => boolean) => lasts.filter(which).map(last => last.node.self)
   const end = order.by === 'messages' ? -Infinity : Math.max(...lasts.map(last => last.time ?? -Infinity))
   const down = nodes(
-    ({ action, node }) => action === 'stop' || (action !== 'crash' && nextTimerDeadline(history.get(node.self) ?? []) < end),
+    ({ action, node }) =>
+      action === 'stop' || (action !== 'crash' && nextTimerDeadline(history.get(node.self) ?? []) < end),
   )
   const silent = nodes(last => typeof last.action === 'object' && last !== failing && !down.includes(last.node.self))
   const without = (gone: readonly NodeId[], certain: boolean): Alternative => ({
-    interpretation: { gone: new Set(gone) }, certain,
+    interpretation: { gone: new Set(gone) },
+    certain,
     description: `with node ${gone.join(', ')} down after its last line`,
   })
   for (const gone of eachAndAll(down)) yield without(gone, true)
   if (lasts.some(last => last.incarnation > 0))
-    yield { interpretation: { gone: new Set(), late: true }, description: 'with each crash just before its restart', certain: false }
+    yield {
+      interpretation: { gone: new Set(), late: true },
+      description: 'with each crash just before its restart',
+      certain: false,
+    }
   if (crashesIn(world)) for (const gone of eachAndAll(silent)) yield without([...down, ...gone], false)
 }
 

@@ -22,7 +22,10 @@ export function progressAfter(
   emitted: readonly Named[],
   views: NonNullable<TWorld['views']>,
 ): ViewProgress {
-  const progress = { ...before, pending: before.pending + emitted.filter(one => one.kind === views.multicast.name).length }
+  const progress = {
+    ...before,
+    pending: before.pending + emitted.filter(one => one.kind === views.multicast.name).length,
+  }
   if (typeof action === 'string' || action.input.kind !== 'signal') return progress
   const { signal } = action.input
   if (signal.kind === views.installed.name) {

@@ -7,7 +7,7 @@ import type { OutsideInput } from '../../../../src/trace/events.ts'
 import { rejectionAt, type Step, sentBy, signalsOf } from '../history/history.ts'
 import type { Rejection } from '../judgement.ts'
 import type { Place } from './entries.ts'
-import type { Output, LoggedStep } from './logged-steps.ts'
+import type { LoggedStep, Output } from './logged-steps.ts'
 import type { LoggedField } from './vocabulary.ts'
 
 /** A difference between a logged step and the spec's step. */
@@ -52,7 +52,9 @@ export function outputMismatch(
   if (extra) {
     const meant = missing.filter(one => one.message.kind === extra.message.kind)
     const expected =
-      missing.length === 0 && due.length > 0 ? `only ${formatOutputs(due)}` : formatOutputs(meant.length > 0 ? meant : missing)
+      missing.length === 0 && due.length > 0
+        ? `only ${formatOutputs(due)}`
+        : formatOutputs(meant.length > 0 ? meant : missing)
     return {
       place: extra.entry,
       why: 'the program has an effect that the spec does not have',
@@ -68,7 +70,12 @@ export function outputMismatch(
     const [should, did] = [due.filter(one => one.to === to), outputs.filter(one => one.to === to)]
     const early = did.find((one, i) => !same(one.message, should[i]?.message))
     if (early)
-      return { place: early.entry, why: 'a connection delivers in order', expected: formatOutputs(should), found: formatOutputs(did) }
+      return {
+        place: early.entry,
+        why: 'a connection delivers in order',
+        expected: formatOutputs(should),
+        found: formatOutputs(did),
+      }
   }
   return undefined
 }
@@ -97,7 +104,10 @@ export function explained(mismatch: Mismatch, step: Step, before: NodeState, tex
     evaluated.find(one => one.site.kind === 'when' && one.held === false)
   const way = evaluated.flatMap(({ site, held }) => (held === undefined ? [] : [{ site, held }]))
   return rejectionAt(step, {
-    ...details, file: place.file, line: place.line, way,
+    ...details,
+    file: place.file,
+    line: place.line,
+    way,
     ...(decisive && { site: decisive.site }),
     ...(typeof action === 'object' && handlerOf(step, action, before, texts)),
   })

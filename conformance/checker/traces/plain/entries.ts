@@ -54,7 +54,12 @@ function wordIn(json: unknown): string | undefined {
 }
 
 /** Returns `undefined` for a line that is not an event. `specNames` holds the folded names of the specs' messages and signals. */
-export function entryOf(json: Members, place: Place, mapping: Mapping, specNames: ReadonlySet<string>): Entry | undefined {
+export function entryOf(
+  json: Members,
+  place: Place,
+  mapping: Mapping,
+  specNames: ReadonlySet<string>,
+): Entry | undefined {
   const get = (key: string) => member({ json, mapping }, key)
   const word = wordIn(get('event'))
   if (word === undefined || mapping.events.get(word) === null) return undefined

@@ -14,7 +14,7 @@ export interface Output {
 /** The lines of one step: an input, and what its node wrote before its next input. */
 export interface LoggedStep {
   readonly entry: Entry
-  readonly action: Step['act']
+  readonly action: Step['action']
   readonly outputs: readonly (Output & { readonly entry: Entry })[]
   /** The last logged value of each field. */
   readonly state: readonly (LoggedField & { readonly entry: Entry })[]
@@ -26,7 +26,11 @@ const follows = (entry: Entry | undefined) =>
   entry?.event === 'send' || entry?.event === 'emit' || entry?.event === 'state'
 
 /** Groups the lines of one node into steps. `specNames` holds the folded names of the messages and signals of all specs. */
-export function* loggedStepsOf(entries: readonly Entry[], vocabulary: Vocabulary, specNames: ReadonlySet<string>): Generator<LoggedStep> {
+export function* loggedStepsOf(
+  entries: readonly Entry[],
+  vocabulary: Vocabulary,
+  specNames: ReadonlySet<string>,
+): Generator<LoggedStep> {
   let running = false
   for (let from = 0, to = 1; from < entries.length; from = to++) {
     const entry = entries[from] as Entry
@@ -48,11 +52,15 @@ export function* loggedStepsOf(entries: readonly Entry[], vocabulary: Vocabulary
   }
 }
 
-function actionOf(entry: Entry, vocabulary: Vocabulary): Step['act'] {
+function actionOf(entry: Entry, vocabulary: Vocabulary): Step['action'] {
   const { event, name, mapping } = entry
   if (event === 'stop' || event === 'crash') return event
   if (event !== 'receive' && event !== 'signal' && event !== 'timer') return { input: { kind: 'start' } }
-  const all = lookUp(vocabulary[event], name, `${vocabulary.stack.name} handles no ${event === 'receive' ? 'message' : event}`)
+  const all = lookUp(
+    vocabulary[event],
+    name,
+    `${vocabulary.stack.name} handles no ${event === 'receive' ? 'message' : event}`,
+  )
   const value = namedIn(all[0].item, member(entry, 'fields'), mapping)
   if (event === 'signal') return { input: { kind: 'signal', signal: value } }
   if (event === 'timer')

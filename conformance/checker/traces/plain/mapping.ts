@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import { nearest } from '../../../../src/formats/nearest.ts'
-import { firstError, placeOf } from '../../../../src/trace/json-place.ts'
+import { firstError, offsetOf } from '../../../../src/trace/json-offset.ts'
 import { type JsonPath, show } from '../../../../src/trace/values.ts'
 
 export const eventKinds = ['start', 'receive', 'timer', 'signal', 'send', 'emit', 'state', 'stop', 'crash'] as const
@@ -66,7 +66,7 @@ export function parseMapping(text: string, file: string): Mapping | string {
   }
   if (!isObject(json)) return at(0, 'a mapping must be a JSON object')
   const [wrong] = mistakesIn(json)
-  if (wrong) return at(placeOf(text, wrong[0]), wrong[1])
+  if (wrong) return at(offsetOf(text, wrong[0]), wrong[1])
   const section = <T>(name: string) => new Map(Object.entries((json[name] ?? {}) as Record<string, T>))
   const model = json.model as string | undefined
   return { model, keys: section('keys'), events: section('events'), nodes: section('nodes'), names: section('names') }

@@ -3,13 +3,13 @@ import { armed, initialState, type Node, type NodeState, type NodeStep, nodeStep
 import { same } from '../../../../src/core/value.ts'
 import { show } from '../../../../src/explore/model/difference.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
-import { locationOf, sentKeysOf, rejectionAt, type Step } from '../history/history.ts'
+import { locationOf, rejectionAt, type Step, sentKeysOf } from '../history/history.ts'
 import type { Rejection } from '../judgement.ts'
-import { explained, handlerOf, outputMismatch, outputsOf, formatOutput, stateMismatch, without } from './compare.ts'
+import { explained, formatOutput, handlerOf, outputMismatch, outputsOf, stateMismatch, without } from './compare.ts'
 import { type Entry, member, Problem, reading } from './entries.ts'
+import { type LoggedStep, loggedStepsOf } from './logged-steps.ts'
 import { isObject } from './mapping.ts'
 import type { Role } from './roles.ts'
-import { type LoggedStep, loggedStepsOf } from './logged-steps.ts'
 import { named, translated } from './values.ts'
 import { loggedFields } from './vocabulary.ts'
 
@@ -39,7 +39,12 @@ interface Candidate {
 
 const maxCandidates = 64
 
-export function replay(entries: readonly Entry[], role: Role, streams: boolean, specNames: ReadonlySet<string>): Replayed {
+export function replay(
+  entries: readonly Entry[],
+  role: Role,
+  streams: boolean,
+  specNames: ReadonlySet<string>,
+): Replayed {
   const node = new Replay(entries, role, streams)
   try {
     for (const loggedStep of loggedStepsOf(entries, role.vocabulary, specNames)) if (!node.take(loggedStep)) break
@@ -116,7 +121,10 @@ class Replay {
   /** The first incarnation may restore any `kept` state. Later ones must restore the state that was stored. */
   #start(from: Candidate, loggedStep: LoggedStep, step: Step): Candidate[] {
     const { entry } = loggedStep
-    const logged = reading(entry, () => loggedFields(entry, 'kept', this.#role.vocabulary)).map(one => ({ ...one, entry }))
+    const logged = reading(entry, () => loggedFields(entry, 'kept', this.#role.vocabulary)).map(one => ({
+      ...one,
+      entry,
+    }))
     const onDisk = (machine: number) =>
       logged.filter(one => one.machine === machine).map(one => [one.field.name, one.value])
     const kept = from.chain

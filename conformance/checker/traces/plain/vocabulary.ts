@@ -25,8 +25,13 @@ export function vocabularyOf(stack: Stack): Vocabulary {
       of(one).flatMap(item => [item.name, `${one.name}.${item.name}`].map(name => ({ name, machine, item }))),
     )
   return {
-    stack, receive: owned(one => one.receives), signal: owned(one => one.hears), timer: owned(one => one.timers),
-    send: owned(one => one.sends), emit: owned(one => one.emits), config: owned(one => one.config),
+    stack,
+    receive: owned(one => one.receives),
+    signal: owned(one => one.hears),
+    timer: owned(one => one.timers),
+    send: owned(one => one.sends),
+    emit: owned(one => one.emits),
+    config: owned(one => one.config),
     state: owned<Field>(one => [...phaseOf(one), ...one.state]),
     kept: owned(one => one.state.filter(field => field.durable)),
   }
@@ -38,7 +43,11 @@ function phaseOf({ phases }: AnyMachine): Field[] {
 }
 
 /** Returns all items with this name, and throws if there is none. */
-export function lookUp<T>(known: readonly MachineItem<T>[], name: string, lack: string): [MachineItem<T>, ...MachineItem<T>[]] {
+export function lookUp<T>(
+  known: readonly MachineItem<T>[],
+  name: string,
+  lack: string,
+): [MachineItem<T>, ...MachineItem<T>[]] {
   const first =
     named(known, name) ??
     required(
@@ -49,7 +58,10 @@ export function lookUp<T>(known: readonly MachineItem<T>[], name: string, lack: 
   return [first, ...known.filter(one => one !== first && one.name === first.name)]
 }
 
-export function unambiguous<T>(all: readonly [MachineItem<T>, ...MachineItem<T>[]], { machines }: Stack): MachineItem<T> {
+export function unambiguous<T>(
+  all: readonly [MachineItem<T>, ...MachineItem<T>[]],
+  { machines }: Stack,
+): MachineItem<T> {
   if (all.length === 1) return all[0]
   const names = all.map(({ machine, name }) => `${machines[machine]?.name}.${name}`)
   throw new Unreadable(`several machines have ${all[0].name}: write ${names.join(' or ')}`)

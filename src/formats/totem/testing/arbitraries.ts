@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { type Header, type Mcast, mostRetransmits, type Packet } from '../packet.ts'
+import { type Header, type Mcast, maxRetransmits, type Packet } from '../packet.ts'
 
 export const u32 = fc.oneof(fc.constantFrom(0, 1, 2, 0xffff_ffff), fc.integer({ min: 0, max: 0xffff_ffff }))
 export const i32 = fc.oneof(fc.constantFrom(0, 1, -1, -(2 ** 31)), fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }))
@@ -29,7 +29,7 @@ export const packet: fc.Arbitrary<Packet> = fc.oneof(
     backlog: u32,
     fcc: u32,
     retransFlg: i32,
-    rtrList: fc.array(fc.record({ ring, seq: u32 }), { maxLength: mostRetransmits }),
+    rtrList: fc.array(fc.record({ ring, seq: u32 }), { maxLength: maxRetransmits }),
   }),
   mcast,
   fc.record({ kind: fc.constant('EncapsulatedMcast' as const), ...mcastFields, old: mcast }),

@@ -4,7 +4,7 @@ import * as patterns from 'ts-pattern'
 import * as external from '../../../core/external.ts'
 import type { AnyMachine } from '../../../core/machine.ts'
 import { type Exports, libraries, link } from '../../../emit/link.ts'
-import { emitModule, generated } from '../../../emit/module.ts'
+import { emitModule, generatedModules } from '../../../emit/module.ts'
 import { mutated } from '../../../lang/mutate.ts'
 import type { TModule, TMutant } from '../../../lang/typed.ts'
 import { closure, generatedMachines, loadSpecs, readSources, shippedFolder } from '../../../specs/load.ts'
@@ -48,7 +48,7 @@ export async function mutatedSpec(mutant: TMutant): Promise<Spec> {
     'ts-pattern': patterns,
     'src/core/external': external,
   }
-  for (const { name } of generated(program))
+  for (const { name } of generatedModules(program))
     imports[`gen/${name}`] = await import(
       new URL(`../../../../gen/${name}${path.extname(import.meta.url)}`, import.meta.url).href
     )

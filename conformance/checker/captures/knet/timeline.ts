@@ -7,7 +7,7 @@ import { type Leave, maxRings, type RingSeen, ringFinder } from './rings.ts'
 import type { Survey } from './survey.ts'
 
 /** The timeline of a knet capture. Times are microseconds since `begin`, which is in microseconds since 1970. */
-export interface KnetStory {
+export interface KnetTimeline {
   readonly begin: number
   readonly frames: number
   readonly links: readonly number[]
@@ -54,7 +54,7 @@ export function timelineRecorder(survey: Survey) {
     if (sender !== undefined) rings.take(payload, sender, time - begin)
   }
 
-  function end(): KnetStory {
+  function end(): KnetTimeline {
     const [lost, totem] = [outages.end(), rings.end()]
     return {
       begin,

@@ -9,7 +9,7 @@ export interface CauseLine {
 }
 
 /** A counterexample: a split brain, or a partition whose members disagree. */
-export interface Surprise {
+export interface QuorumCounterexample {
   readonly property: string
   /** A description of the faults that it needs. */
   readonly needs: string
@@ -24,10 +24,10 @@ export interface Surprise {
 }
 
 /** The counterexamples for one cluster size and one choice of options. */
-export interface Surprises {
+export interface ConfigurationCounterexamples {
   readonly nodes: number
   readonly options: readonly string[]
-  readonly surprises: readonly Surprise[]
+  readonly surprises: readonly QuorumCounterexample[]
   /** The reason why the search is incomplete. */
   readonly stopped?: string
 }
@@ -41,7 +41,7 @@ export interface Cause {
   /** The cluster size and options of the shortest counterexample. */
   readonly nodes: number
   readonly options: readonly string[]
-  readonly shortest: Surprise
+  readonly shortest: QuorumCounterexample
   /** All choices of options and all cluster sizes in which the cause occurs. */
   readonly choices: readonly (readonly string[])[]
   readonly sizes: readonly number[]
@@ -57,7 +57,7 @@ interface MutableCause extends Cause {
  * shorter one if it violates the same property and has all of that one's lines, and either includes its options or has no further
  * lines.
  */
-export function causesOf(rows: readonly Surprises[]): readonly Cause[] {
+export function causesOf(rows: readonly ConfigurationCounterexamples[]): readonly Cause[] {
   const all = rows.flatMap(({ nodes, options, surprises }) => surprises.map(one => ({ nodes, options, one })))
   all.sort(
     (a, b) =>
@@ -103,7 +103,7 @@ const propertyTitles: Readonly<Record<string, string>> = {
 }
 
 /** For each cause, prints its lines, the configurations in which it occurs, and a shortest counterexample. */
-export function causesText(rows: readonly Surprises[]): string {
+export function causesText(rows: readonly ConfigurationCounterexamples[]): string {
   const causes = causesOf(rows)
   const stopped = rows.filter(one => one.stopped !== undefined)
   const left = stopped.flatMap(({ nodes, options, stopped: why }) =>
@@ -114,7 +114,10 @@ export function causesText(rows: readonly Surprises[]): string {
   return [...groups.slice(1), ...(left.length > 0 ? ['', ...left] : [])].map(line => `${line}\n`).join('')
 }
 
-function causeLines({ property, lines, warned, nodes, options, shortest, choices, sizes }: Cause, number: number): string[] {
+function causeLines(
+  { property, lines, warned, nodes, options, shortest, choices, sizes }: Cause,
+  number: number,
+): string[] {
   const { schedule, needs } = shortest
   const what = `${number}. ${propertyTitles[property] ?? property} (${property}): ${nodes} nodes with ${listed(options)}`
   const others = choices.length - 1

@@ -3,7 +3,7 @@ import { initialState, type Node, type NodeState, type NodeStep, nodeStep, taker
 import { reconfigured } from '../../../src/trace/configure.ts'
 import { digester } from '../../../src/trace/digest.ts'
 import { effectsText } from '../../../src/trace/effects.ts'
-import { decodeKept, encodeKept, type OutsideInput, type Unsuitable } from '../../../src/trace/events.ts'
+import { decodeKept, type EventMismatch, encodeKept, type OutsideInput } from '../../../src/trace/events.ts'
 import type { Event, Header, TraceInput } from '../../../src/trace/format.ts'
 import { type Json, type JsonPath, show } from '../../../src/trace/values.ts'
 import { kindOf, WrittenEvent } from '../../../src/trace/written.ts'
@@ -12,7 +12,7 @@ import { type Explanation, explain } from './explain.ts'
 import type { Inputs } from './inputs.ts'
 
 /** One incarnation of a node, from a process start to its stop or crash, replayed through the reducers. */
-export interface Life {
+export interface Incarnation {
   readonly header: Header
   readonly node: Node
   readonly self: NodeId
@@ -57,11 +57,11 @@ export interface Opened {
 }
 
 /** `disk` lists the states that the previous incarnation may have stored, if it was traced. Sent messages are cached in the inputs. */
-export function beginLife(
+export function beginIncarnation(
   { header, node, snapshot }: Opened,
   disk: readonly Kept[] | undefined,
   { note, take }: Inputs,
-): Life {
+): Incarnation {
   const digest = digester()
   let state: NodeState = snapshot ?? initialState(node)
   let before: NodeState = state
@@ -100,7 +100,7 @@ export function beginLife(
   }
 
   /** Restores the persistent state, which must be one that the previous incarnation may have stored. */
-  function restore(kept: Kept | undefined): { readonly state: NodeState } | Unsuitable {
+  function restore(kept: Kept | undefined): { readonly state: NodeState } | EventMismatch {
     const path: JsonPath = ['input', 'kept']
     const fresh = initialState(node)
     const restored = kept ?? encodeKept(node.stack, fresh)

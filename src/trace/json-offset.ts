@@ -7,7 +7,7 @@ const maxDepth = 500
  * Returns the offset of the member or item at `path` in a JSON text, or that of its innermost existing ancestor. `JSON.parse` gives
  * no offsets, so the text is scanned again when an error has to be reported.
  */
-export function placeOf(text: string, path: JsonPath): number {
+export function offsetOf(text: string, path: JsonPath): number {
   const scan = new Scanner(text)
   let offset = scan.skipWhitespace(0)
   for (const step of path) {
