@@ -2,6 +2,7 @@ import type { Join, Token } from '../../../gen/evs.ts'
 import type { Body, Mcasted } from '../../../gen/types.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
+import { costs } from './costs.ts'
 import {
   type Arrival,
   type Hypothesis,
@@ -34,20 +35,6 @@ export interface SearchContext {
   readonly until: number
 }
 
-/** The cost of each kind of hidden step. Cheaper explanations are tried first. */
-const costs = {
-  timer: 1,
-  woken: 1,
-  early: 1,
-  doubled: 3,
-  overtaken: 1,
-  leave: 1,
-  dropped: 2,
-  unseen: 2,
-  withdrawn: 2,
-  restart: 3,
-  burst: 3,
-}
 /** The number of unprocessed messages above which `drained` delivers some. */
 const maxBacklog = 24
 /** The limit on consecutive messages that are sent but not captured. */

@@ -1,15 +1,16 @@
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 
 /** Muster's own agents: programs of this folder, which this very Node runs. */
 const trial = 'trial'
 const fence = 'fence-muster'
-/** A script, since Pacemaker runs it too. It is not compiled, so it is found from `dist` as well. */
-const member = fileURLToPath(
-  new URL(`../../../../${import.meta.url.endsWith('.js') ? '../' : ''}src/install/ocf/TicketMember`, import.meta.url),
+const packageFolder = path.join(
+  import.meta.dirname,
+  import.meta.filename.endsWith('.js') ? '../../../../..' : '../../../..',
 )
+/** A script, since Pacemaker runs it too. It is not compiled, so it stays in `src`. */
+const member = path.join(packageFolder, 'src/install/ocf/TicketMember')
 /** The compiled `muster` command, which a copy of that script cannot find by itself. */
-export const mainProgram = path.join(member, '../../../../dist/src/cli/main.js')
+export const mainProgram = path.join(packageFolder, 'dist', 'src', 'cli', 'main.js')
 
 /** What runs an agent of Muster, or nothing when the name is another's. */
 export function shippedAgent(standard: string, provider: string, type: string): readonly string[] | undefined {
