@@ -52,11 +52,12 @@ machine Synod {
     return size(answers) == size(quorum) and highest.value == value
   }
 
-  fn chosen(): set<int> = {
-    vote.value
-    for vote in votes[0] + votes[1]
-    where exists quorum in quorums: forall acceptor in quorum: vote in votes[acceptor]
-  }
+  fn chosen(): set<int> =
+    {
+      vote.value
+      for vote in votes[0] + votes[1]
+      where exists quorum in quorums: forall acceptor in quorum: vote in votes[acceptor]
+    }
 }
 
 stack Synods = Synod
