@@ -233,7 +233,7 @@ export class Body {
   readonly uses = new Set<'state' | 'config' | 'self'>()
   /** Whether the function passes `x` itself to another function. */
   passesContext = false
-  /** Slots that are assigned later: what is bound to one is a snapshot. */
+  /** The names of the variables that may be assigned later. A pattern copies their value instead of aliasing them. */
   readonly mutable = new Set<string>()
   /** The access path that replaces each pattern variable, by slot. */
   readonly accessPaths = new Map<string, string>()

@@ -42,6 +42,16 @@ describe('generated code', () => {
     expect(long).toEqual([])
   })
 
+  test.each([
+    'var v: int? = Some(1) match v { Some(old) => { v := Some(2) return old } None => {} } return 0',
+    'var v: int? = Some(1) if v is Some(old) { v := None return old } return 0',
+    'var v = 1 match v { old where old > 0 => { v := 2 return old } _ => {} } return 0',
+  ])('keeps the value that a pattern bound when its subject is assigned: %s', body => {
+    const textOf = () => emitted(`fn f(): int { ${body} }`, false)
+    const load = link({ textOf, libraries: { ...libraries, immer: { produce }, 'ts-pattern': { match, P } } })
+    expect((load('x').f as () => number)()).toBe(1)
+  })
+
   test('re-exports the names of `export use`, as TypeScript and when it is linked', () => {
     const { program } = check([
       { module: 'a', file: 'a.mu', text: 'type T = { n: int }\nfn two(): int = 2\nmachine M {}' },

@@ -76,6 +76,7 @@ function emitLet(stmt: TStmt & { kind: 'let' }, body: Body, rest: TBlock): Doc[]
   const constant = isPrimitive(stmt.slot.type) && ['literal', 'case', 'if', 'match'].includes(stmt.value.kind)
   if (!stmt.mutable && !constant) return [[`const ${name} = `, value.doc]]
   const assigned = stmt.mutable && rest.length > 0
+  if (assigned) body.mutable.add(name)
   return [
     [
       `${assigned ? 'let' : 'const'} ${name}`,
