@@ -50,8 +50,8 @@ function statesAlong(space: Space, path: readonly number[]): Int32Array[] {
 function networkOf({ parts }: Space, state: Int32Array): unknown {
   return {
     '#set': parts.inboxes.flatMap((inbox, to) =>
-      inbox.contents(state[parts.inboxAt + to] as number).map((input, i) => {
-        const one = (parts.locals[to] as Locals).inputs.at(input).input
+      inbox.contents(state[parts.inboxAt + to] as number).map((letter, i) => {
+        const one = (parts.locals[to] as Locals).inputs.at(inbox.input(letter)).input
         return {
           to: number((parts.locals[to] as Locals).node.self),
           ...(one.kind === 'message' && { from: number(one.from), message: itfValue(one.message) }),

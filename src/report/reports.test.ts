@@ -176,6 +176,21 @@ describe('ITF', () => {
     expect(trace.states.length).toBe(finding.length + 1)
     for (const state of trace.states) expect(Object.keys(state)).toEqual(['#meta', ...trace.vars])
   })
+
+  test('names the messages in flight when links have a delay', () => {
+    const timed = closedOf(`${ballot}
+      model Delayed {
+        nodes 2 of Voting { peers: nodes }
+        world { clocks timed, tick 1s links datagram, delay 0s .. 1s operator Go at any node <= 1 }
+        always nobody: no n in nodes: n.phase == Done
+      }`)
+    const [finding] = explore(timed, noLimits).findings
+    if (!finding) throw new Error('nothing was found')
+    const { states } = itf(new Space(timed, () => {}), finding) as { states: { network: { '#set': object[] } }[] }
+    const inFlight = states.flatMap(state => state.network['#set'])
+    expect(inFlight.length).toBeGreaterThan(1)
+    for (const letter of inFlight) expect(JSON.stringify(letter)).toMatch(/"from".*"(Ask|Yes)"/)
+  })
 })
 
 describe('drawings', () => {
