@@ -25,7 +25,7 @@ export interface CheckerOptions {
 
 /**
  * Checks the monitors and `always` properties of a model. `nodes` are the nodes that have started so far, and `alive` those that are
- * running. Properties that read the network (`healed`, `connected`) or configurations are skipped.
+ * running. Properties that read the network, pauses or configurations are skipped.
  */
 export function propertyChecker(
   stacks: readonly Stack[],

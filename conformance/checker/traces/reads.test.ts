@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../src/core/machine.ts'
+import { modelOf } from '../../../src/explore/testing/closed-of.ts'
 import { check } from '../../../src/lang/check.ts'
 import { type Environment, evaluate } from '../../../src/lang/interpret/evaluate.ts'
 import type { TProperty } from '../../../src/lang/typed.ts'
-import { actorPrefix, restrictToActor } from './reads.ts'
+import { actorPrefix, readsOf, restrictToActor } from './reads.ts'
 
 const text = `
 machine M {
@@ -76,4 +77,26 @@ test('only a condition that reads just its bound nodes is restricted', () => {
   }
   for (const name of ['some', 'whole', 'pinned', 'nested', 'joined'])
     expect(asked[name], name).toEqual([of(name).condition])
+})
+
+test.each([
+  ['healed', true],
+  ['connected(1, 2)', true],
+  ['not 1.paused', true],
+  ['size(inFlight(Hello)) < 9', true],
+  ['1.up and 1.count == 0', false],
+])('whether `%s` reads what traces do not record', (condition, expected) => {
+  const { model } = modelOf(`
+    message Hello
+    machine Greeter {
+      state { count: int = 0 }
+      on Hello { count := 1 }
+    }
+    stack Greeters = Greeter
+    model Room {
+      nodes 2 of Greeters
+      world { links datagram pauses <= 1 }
+      always tested: ${condition}
+    }`)
+  expect(model.properties.map(property => readsOf(property.condition).network)).toEqual([expected])
 })

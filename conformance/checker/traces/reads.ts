@@ -5,11 +5,13 @@ export interface Reads {
   /** The names of the fields, by machine. */
   readonly fields: ReadonlyMap<string, ReadonlySet<string>>
   readonly monitors: boolean
-  /** It reads `healed` or `connected`. */
+  /** It reads `healed`, `connected`, `inFlight` or `paused`, none of which a trace records. */
   readonly network: boolean
   /** It reads a node's configuration, directly or through a function of a machine. */
   readonly config: boolean
 }
+
+const networkForms: ReadonlySet<string> = new Set(['healed', 'connected', 'inFlight', 'viewPaused'])
 
 /** Over-approximates the read set by visiting the whole syntax tree, including function bodies. */
 export function readsOf(condition: TExpr): Reads {
@@ -28,7 +30,7 @@ export function readsOf(condition: TExpr): Reads {
       fields.set(node.machine, known.add(node.name))
     }
     if (node.kind === 'monitorField') monitors = true
-    if (node.kind === 'healed' || node.kind === 'connected') network = true
+    if (networkForms.has(node.kind ?? '')) network = true
     if (node.kind === 'viewConfig' || node.kind === 'viewCall') config = true
     for (const [name, inner] of Object.entries(part))
       if (name !== 'type' && name !== 'shape' && name !== 'span') visit(inner)
