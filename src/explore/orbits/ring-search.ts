@@ -1,4 +1,5 @@
 import { roundLimit } from '../../core/views.ts'
+import { livelockText, RingGraph } from '../state/views/livelock.ts'
 import { type RingOrder, turn } from '../state/views/order-text.ts'
 import { equalNumbers } from '../tables/packing.ts'
 import type { Bisimulation } from './bisimulation.ts'
@@ -137,7 +138,8 @@ export class RingSearch {
   #search(initial: RingState, resolveEarly: boolean): readonly RingOutcome[] | undefined {
     const normalise = (state: RingState) => canonical(resolveEarly ? this.#resolveConfluent(state) : state)
     const start = normalise(initial)
-    const seen = new Set([keyOf(start)])
+    const seen = new Map([[keyOf(start), 0]])
+    const graph = new RingGraph()
     const queue = [start]
     const outcomes = new Map<string, RingOutcome>()
     let cost = 0
@@ -156,22 +158,25 @@ export class RingSearch {
       const isDrained = (group: RingGroup) => group.queue.length === 0 && !group.awaitsTurn
       if (state.groups.every(group => group.resolved) || state.groups.every(isDrained)) {
         addOutcome(outcomeOf(state))
+        graph.addEnd(at)
         continue
       }
       for (const next of this.#successors(state)) {
         if ('breach' in next) {
           addOutcome({ ...state, ...next })
+          graph.addEnd(at)
           continue
         }
         if (resolveEarly && next.replied) return undefined
         const successor = normalise(next)
         const key = keyOf(successor)
-        if (seen.has(key)) continue
-        seen.add(key)
-        queue.push(successor)
+        const known = seen.get(key)
+        graph.addEdge(at, known ?? queue.length)
+        if (known === undefined) seen.set(key, queue.push(successor) - 1)
       }
     }
-    return outcomes.size > 0 ? [...outcomes.values()] : [{ ...livelock, monitors: initial.monitors }]
+    if (graph.firstLivelocked(queue.length) >= 0) addOutcome({ ...livelock, monitors: initial.monitors })
+    return [...outcomes.values()]
   }
 
   #outcomeKey({ groups, relation, monitors, order }: RingOutcome): string {
@@ -206,12 +211,12 @@ function outcomeOf(state: RingState): RingOutcome {
   return { groups, relation, monitors, order: [...state.order, ...order] }
 }
 
-/** The outcome of a ring in which every order of deliveries ends in a cycle. */
+/** The outcome of a ring that can reach a state from which no order of deliveries ends. */
 export const livelock = {
   groups: [],
   relation: [],
   order: [],
-  breach: 'livelock: the members of a view never stop replying to each other',
+  breach: livelockText,
 }
 
 /** The outcome of a ring that exceeds `maxRingStates`. It ends a path like a breach, but is no violation. */

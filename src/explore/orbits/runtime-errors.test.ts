@@ -78,9 +78,27 @@ describe('runtime errors in the search with counter abstraction', () => {
     expect(findingsOf(report)).toEqual(findingsOf(explore(closedOf(source), noLimits, () => {}, [])))
   })
 
-  it('reports a livelock if no order of deliveries ends', () => {
-    const report = orbitsOf(specOf({ deliver: 'if x == 1 { emit Multicast(payload) }', faults }))
-    expect(findingsOf(report)).toEqual([{ property: 'breach', text: expect.stringMatching(/^livelock/), length: 1 }])
+  it.each([
+    ['no order of deliveries ends', { deliver: 'if x == 1 { emit Multicast(payload) }' }],
+    [
+      'only some orders of deliveries end',
+      {
+        // The last member replies for ever if it takes its turn before it receives its own message.
+        faults: `, turns Speak ${faults}`,
+        deliver: 'if x == 1 { x := 0 } if x == 7 { emit Multicast(payload) }',
+        handler: 'on Speak { if x == 1 { x := 7 } }',
+      },
+    ],
+  ])('reports a livelock if %s, as the full search does', (_, parts) => {
+    const source = specOf({ faults, ...parts })
+    for (const report of [orbitsOf(source), explore(closedOf(source))])
+      expect(findingsOf(report)).toEqual([{ property: 'breach', text: expect.stringMatching(/^livelock/), length: 1 }])
+  })
+
+  it.runIf(thorough)('leaves the full search incomplete if a ring has too many states', () => {
+    const deliver = 'if x == 1 { emit Multicast(payload: payload + 1) }'
+    const report = explore(closedOf(specOf({ deliver, faults })))
+    expect(report).toMatchObject({ verdict: 'incomplete', limit: '200000 states in one ring', findings: [] })
   })
 
   it.runIf(thorough)('is incomplete if a ring has too many states', () => {

@@ -165,8 +165,8 @@ export class Search {
   }
 
   *#safe(): Generator<Progress, Conclusion> {
-    this.space.parts.pulse = () => {
-      const limit = this.limits.enough()
+    this.space.parts.pulse = reached => {
+      const limit = reached ?? this.limits.enough()
       if (limit) throw new LimitReached(limit)
     }
     try {

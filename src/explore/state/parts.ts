@@ -46,8 +46,8 @@ export class Parts {
   readonly operated: readonly (readonly number[])[]
   /** The names of messages that were sent in a world without links. */
   readonly unheard = new Set<string>()
-  /** Called periodically while a state is expanded. It may throw to end the search. */
-  pulse: () => void = () => {}
+  /** Called periodically while a state is expanded. It may throw to end the search. `reached` names a limit of the expansion itself. */
+  pulse: (reached?: string) => void = () => {}
   /** Whether only faults are enabled in a state. The `Space` that owns these parts sets it. */
   stuck: (state: Int32Array) => boolean = () => false
 
@@ -71,7 +71,7 @@ export class Parts {
     const ordered = !views?.anyOrder && model.world.faults.abandoned === 0
     this.orders =
       inputs && !ordered
-        ? new RingOrders(inputs, this.locals, model.monitors.length > 0, () => this.pulse())
+        ? new RingOrders(inputs, this.locals, model.monitors.length > 0, reached => this.pulse(reached))
         : undefined
     this.inboxAt = this.n
     this.monitorAt = this.n + this.inboxes.length

@@ -4,6 +4,7 @@ import { roundLimit } from '../../../core/views.ts'
 import { packed } from '../../tables/packing.ts'
 import { Interner } from '../../tables/pairs.ts'
 import type { Locals } from '../locals.ts'
+import { livelockText, RingGraph } from './livelock.ts'
 import { full, type Mode, over, own } from './modes.ts'
 import { type RingOrder, turn } from './order-text.ts'
 import type { ViewInputs } from './view-inputs.ts'
@@ -46,18 +47,18 @@ const mostRingStates = 20 * roundLimit
 
 /**
  * Explores every delivery order of a ring's multicasts. An order is total, shared by all members and FIFO per sender. Equal results
- * are returned once, with the first order that produces them.
+ * are returned once, with the first order that produces them. A reachable state from which no order ends is a livelock.
  */
 export class RingOrders {
   readonly #inputs: ViewInputs
   readonly #locals: readonly Locals[]
   readonly #listening: boolean
-  readonly #pulse: () => void
+  readonly #pulse: (reached?: string) => void
   readonly #emissions = new Interner<Emission>()
   readonly #known = new Map<string, readonly RingResult[]>()
 
-  /** `listening`: the model has monitors. `pulse` is called periodically, and may throw. */
-  constructor(inputs: ViewInputs, locals: readonly Locals[], listening: boolean, pulse: () => void) {
+  /** `listening`: the model has monitors. `pulse` is `Parts.pulse`, and may throw. */
+  constructor(inputs: ViewInputs, locals: readonly Locals[], listening: boolean, pulse: (reached?: string) => void) {
     this.#pulse = pulse
     this.#inputs = inputs
     this.#locals = locals
@@ -107,7 +108,8 @@ export class RingOrders {
     interrupted: boolean,
     start: RingState,
   ): readonly RingResult[] {
-    const seen = new Set([keyOf(start)])
+    const seen = new Map([[keyOf(start), 0]])
+    const graph = new RingGraph()
     const queue = [start]
     const ends = new Map<string, RingResult>()
     const end = (state: RingState, breach?: string) => {
@@ -117,23 +119,33 @@ export class RingOrders {
     for (let at = 0; at < queue.length; at++) {
       const state = queue[at] as RingState
       if (at % 64 === 63) this.#pulse()
-      if (at > mostRingStates) return [this.#endOf(ring, state, 'a ring has too many interleavings to explore')]
+      if (at > mostRingStates) {
+        this.#pulse(`${mostRingStates} states in one ring`)
+        // A caller that cannot stop at a limit must not lose the transition.
+        return [this.#endOf(ring, state, 'a ring has too many interleavings to explore')]
+      }
       const done = interrupted
         ? state.modes.every(mode => mode === over)
         : state.queues.every(one => one.length === 0) && !state.mute.includes(true)
       if (done) {
         end(state)
+        graph.addEnd(at)
         continue
       }
       for (const next of this.#steps(ring, groups, interrupted, state)) {
         if (typeof next === 'string') {
           end(state, next)
+          graph.addEnd(at)
           continue
         }
-        const count = seen.size
-        if (seen.add(keyOf(next)).size > count) queue.push(next)
+        const name = keyOf(next)
+        const known = seen.get(name)
+        graph.addEdge(at, known ?? queue.length)
+        if (known === undefined) seen.set(name, queue.push(next) - 1)
       }
     }
+    const livelocked = queue[graph.firstLivelocked(queue.length)]
+    if (livelocked) end(livelocked, livelockText)
     return [...ends.values()]
   }
 

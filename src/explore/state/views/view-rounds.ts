@@ -2,6 +2,7 @@ import { roundLimit } from '../../../core/views.ts'
 import { Trie } from '../../tables/pairs.ts'
 import type { Locals, Outcome } from '../locals.ts'
 import type { Monitors } from '../monitors.ts'
+import { livelockText } from './livelock.ts'
 import type { ViewInputs } from './view-inputs.ts'
 
 /** The result of one round in a connected component. */
@@ -99,7 +100,7 @@ export class ViewRounds {
   #finish(id: number, members: readonly number[]): RoundOutcome {
     for (let at = 0; at < this.#queued; at++) {
       if (at > roundLimit) {
-        this.#breach ??= 'livelock: the members of a view never stop replying to each other'
+        this.#breach ??= livelockText
         break
       }
       const letter = this.#queue[at] as number
