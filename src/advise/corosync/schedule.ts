@@ -56,7 +56,9 @@ export function traceAlong(model: ClosedModel, path: readonly number[]): Concret
     state = taken.next
     return taken
   })
-  return { parts: space.parts, first, steps }
+  // The step from a root only chooses the initial state.
+  const choice = space.hasRoot ? steps.shift() : undefined
+  return { parts: space.parts, first: choice?.next ?? first, steps }
 }
 
 /** Returns a function that evaluates `status` of `models/conf` for each running node. Without a provider there is no status. */

@@ -325,7 +325,7 @@ function replayPath(
     return refuse('--path takes action indices such as 0/3/1')
   const space = new Space(close(model, specs.program as NonNullable<Specs['program']>, machineOf), () => {})
   const { steps, stuck } = replay(space, path)
-  const first = space.model.initial ? 0 : 1
+  const first = space.hasRoot ? 0 : 1
   for (const [i, step] of steps.entries()) {
     process.stdout.write(`${String(i + first).padStart(4)}. ${step.text}\n`)
     for (const change of step.changes) process.stdout.write(`        ${change}\n`)

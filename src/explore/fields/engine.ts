@@ -109,7 +109,7 @@ export class FieldEngine {
     const end = Math.min(to, from + round.least)
     for (let parent = from; parent < end; parent++) {
       if (parent % 64 === 63) this.#space.parts.pulse()
-      if (parent === 0 && this.#space.model.initial) this.#expandRoot()
+      if (parent === 0 && this.#space.hasRoot) this.#expandRoot()
       else if (!this.#store.ended(parent)) this.#expand(parent)
     }
     return end
@@ -144,7 +144,7 @@ export class FieldEngine {
 
   /** Visits the transitions of an expanded state, each with the index of its input (-1 from the root) and its target. */
   successors(index: number, visit: (input: number, target: number) => void): void {
-    if (index === 0 && this.#space.model.initial) for (const target of this.#initial) visit(-1, target)
+    if (index === 0 && this.#space.hasRoot) for (const target of this.#initial) visit(-1, target)
     else if (!this.ended(index)) {
       if (index % round.least === 0) this.#evict()
       const vector = this.#store.read(index, this.#vector)

@@ -33,7 +33,7 @@ export function* liveness(
   const bounds = space.model.bounds.map(one => new PropertyEvaluator(one, space.parts))
   const graph = yield* known ?? explicit(space, bounds)
   // Without an initial state there is no run.
-  if (space.model.initial && graph.size === 1) return safe
+  if (space.hasRoot && graph.size === 1) return safe
   const findings: Finding[] = []
   const vacuous = [...safe.vacuous]
   for (const property of properties) {

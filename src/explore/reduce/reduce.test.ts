@@ -66,10 +66,7 @@ function compare(
   const symmetric = classes.length === 0 ? full : outcomeOf(closed, states, { classes, ...also })
   expect(symmetric.report.verdict).toBe(full.report.verdict)
   expect(symmetric.violated).toEqual(full.violated)
-  // The first view is delivered in one fixed order, so two symmetric states may lie at different depths.
-  const oneOrder = model.world.views?.anyOrder && model.world.faults.restarts === 0
-  if (oneOrder) expect(symmetric.report.depth).toBeLessThanOrEqual(full.report.depth)
-  else expect(symmetric.report.depth).toBe(full.report.depth)
+  expect(symmetric.report.depth).toBe(full.report.depth)
   const ordered = outcomeOf(closed, states, { classes: [], order: model })
   const both = classes.length === 0 ? ordered : outcomeOf(closed, states, { classes, ...also, order: model })
   for (const one of [ordered, both]) {

@@ -63,7 +63,8 @@ export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next
       return `the ring {${ring?.members.map(one => nodes[one]?.self).join(', ')}} delivers all messages`
     }
     case 'initial': {
-      const chosen = parts.model.initial ? chosenBy(parts.model.initial, arg) : []
+      if (!parts.model.initial) return 'all nodes start'
+      const chosen = chosenBy(parts.model.initial, arg)
       return `initially ${chosen.map(one => `${inputText(one.input)} at ${nodes[one.node]?.self}`).join(', ')}`
     }
     case 'tick':

@@ -24,7 +24,7 @@ export function* depthFirst(model: ClosedModel, limits: Limits): Generator<Progr
   const space = new Space(model, coverage.sites)
   const search = new DepthSearch(space, limits)
   const outcome = yield* search.run()
-  return withoutRoot(model, {
+  return withoutRoot(space, {
     model: model.name,
     distinct: search.store.count,
     generated: search.generated,
@@ -65,7 +65,7 @@ class DepthSearch {
     const first = this.#checker.begin(this.#space)
     this.store.add(this.#space.next, this.#space.hash, -1)
     if (first) return this.#violated(0, first)
-    this.#stack.push({ index: 0, depth: this.#space.model.initial ? 0 : 1 })
+    this.#stack.push({ index: 0, depth: this.#space.hasRoot ? 0 : 1 })
     const state = new Int32Array(this.store.width)
     for (let one = this.#stack.pop(), n = 0; one; one = this.#stack.pop(), n++) {
       if (n % 64 === 0) {

@@ -125,7 +125,6 @@ export class Search {
     this.space = space
     this.limits = limits
     this.#wanted = wanted
-    if (model.initial) this.depth = 0
     this.checked = checkedProperties(space.parts)
     this.#unseen = new Set(
       this.checked.flatMap((one, q) => (one.role === 'sometimes' || one.role === 'antecedent' ? [q] : [])),
@@ -137,7 +136,7 @@ export class Search {
       judged: (q: number, index: number) => this.#judged(q, index),
     }
     // Only the reference engine expands a root.
-    const warm = Math.max(options.warm, model.initial ? 2 : 0)
+    const warm = Math.max(options.warm, space.parts.mayHaveRoot ? 2 : 0)
     this.engine = options.reduce
       ? new TupleEngine(space, this.checked, options.reduce, this.listener)
       : new PackedEngine(space, this.checked, { ...options, warm }, this.listener)
@@ -151,7 +150,7 @@ export class Search {
   *run(): Generator<Progress, Report> {
     const outcome = yield* this.#live(yield* this.#refined(yield* this.#safe()))
     const { engine, space, depth } = this
-    return withoutRoot(space.model, {
+    return withoutRoot(space, {
       ...{ model: space.model.name, distinct: engine.count, generated: engine.generated, depth },
       ...outcome,
       bytes: this.bytes,
@@ -211,13 +210,14 @@ export class Search {
       return true
     }
     const breach = this.space.begin()
+    if (this.space.hasRoot) this.depth = 0
     if (breach !== undefined) this.#note({ property: 'breach', text: breach, index: 0 })
     for (const failure of this.space.parts.monitors.take()) this.#note({ ...failure, index: 0 })
     const byField = breach === undefined && this.#suitsFields
     const first = byField ? new FieldEngine(this.space, this.checked, this.listener, this.#options.branches) : engine
     this.engine = first
     first.begin()
-    if (breach === undefined && !this.space.model.initial) first.judge(0, 1)
+    if (breach === undefined && !this.space.hasRoot) first.judge(0, 1)
     return breach === undefined
   }
 

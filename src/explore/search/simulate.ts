@@ -163,7 +163,7 @@ function shortened(
 
 function findingOf(space: Space, { violation, path }: Run): Finding {
   const { steps } = replay(space, path)
-  return withoutChoice(space.model, {
+  return withoutChoice(space, {
     property: violation.property,
     text: violation.text,
     length: path.length,

@@ -33,6 +33,8 @@ export class Parts {
   readonly rounds: ViewRounds | undefined
   /** Set if multicasts may be delivered in any order, or membership changes may be interrupted. */
   readonly orders: RingOrders | undefined
+  /** Whether there can be several initial states: with `initially`, or if the first ring is delivered in any order. */
+  readonly mayHaveRoot: boolean
   readonly inboxAt: number
   readonly monitorAt: number
   readonly surroundingsAt: number
@@ -73,6 +75,9 @@ export class Parts {
       inputs && !ordered
         ? new RingOrders(inputs, this.locals, model.monitors.length > 0, reached => this.pulse(reached))
         : undefined
+    // `begins` follows one schedule, and with `restarts` all nodes are down at first.
+    const firstRing = this.orders !== undefined && model.world.faults.restarts === 0 && !model.begins
+    this.mayHaveRoot = model.initial !== undefined || firstRing
     this.inboxAt = this.n
     this.monitorAt = this.n + this.inboxes.length
     this.surroundingsAt = this.monitorAt + 1
@@ -84,9 +89,9 @@ export class Parts {
     this.operated = this.locals.map(local => model.operators.map(one => local.input({ input: one.input })))
   }
 
-  /** With `initially`, the initial states are the successors of a root, which is not a state of the model. */
+  /** Where there can be several initial states, they are the successors of a root, which is not a state of the model. */
   isRoot(state: Int32Array): boolean {
-    return this.model.initial !== undefined && this.world.at(state[this.surroundingsAt] as number).done < 0
+    return this.mayHaveRoot && this.world.at(state[this.surroundingsAt] as number).done < 0
   }
 
   /** The number of distinct values of each part, largest first. It shows which part grows when a search does not end. */

@@ -55,6 +55,11 @@ export class Rings {
     for (const branch of branches) this.#report(branch, then)
   }
 
+  /** Installs the view of these members (ascending) and delivers all multicasts, without interruption. */
+  form(members: readonly number[], then: Then): void {
+    for (const branch of this.#completed(this.#start(), members)) this.#report(branch, then)
+  }
+
   /** Completes an open ring: its pending multicasts are delivered to all members. */
   complete(index: number, then: Then): void {
     const now = this.#start()

@@ -14,6 +14,7 @@ import { actionKinds, faultKinds, kindOf, type Visit } from './actions.ts'
 import { Components } from './components.ts'
 import { runFaultFree } from './fault-free.ts'
 import { Faults } from './faults.ts'
+import { FirstRing } from './first-ring.ts'
 import { InitialStates } from './initial.ts'
 import { Schedule } from './schedule.ts'
 import { Successor } from './successor.ts'
@@ -39,6 +40,8 @@ export class Space {
   readonly #schedule: Schedule
   readonly #ticks: Ticks | undefined
   readonly #initial: InitialStates | undefined
+  readonly #firstRing: FirstRing | undefined
+  #firstRingBranches: boolean | undefined
   readonly #keepsMessages: boolean
   readonly #limitsEarlyTimers: boolean
   readonly #pausing: boolean
@@ -62,6 +65,8 @@ export class Space {
       }
     this.#successor = new Successor(this.parts)
     this.#initial = model.initial && new InitialStates(this.parts, this.#successor, model.initial)
+    const { orders, mayHaveRoot } = this.parts
+    this.#firstRing = orders && mayHaveRoot ? new FirstRing(this.parts, this.#successor, orders) : undefined
     this.#components = new Components(this.parts, this.#successor)
     const report = (kind: number, node: number, arg: number, outcome?: Outcome) =>
       this.#report(kind, node, arg, outcome)
@@ -76,6 +81,11 @@ export class Space {
     this.#from = this.#successor.next
   }
 
+  /** Whether `begin` gives a root. For a first ring, this is known only after `begin`. */
+  get hasRoot(): boolean {
+    return this.#initial !== undefined || this.#firstRingBranches === true
+  }
+
   get next(): Int32Array {
     return this.#successor.next
   }
@@ -85,8 +95,9 @@ export class Space {
 
   /**
    * Puts the initial state in `next`: all nodes have started, in ascending order, and their messages are in flight. In a world of
-   * views with restarts all nodes are down instead. With `initially` it is the root (`Parts.isRoot`), and with `begins` the state that
-   * satisfies it. Returns any runtime error. Failed assertions are available from `monitors.take` until a state is expanded.
+   * views with restarts all nodes are down instead. With `initially`, or if the first ring has several results, it is the root
+   * (`Parts.isRoot`), and with `begins` the state that satisfies it. Returns any runtime error. Failed assertions are available from
+   * `monitors.take` until a state is expanded.
    */
   begin(): string | undefined {
     this.parts.monitors.take()
@@ -124,6 +135,13 @@ export class Space {
       done: this.#initial ? -1 : 0,
       open: [],
     })
+    if (this.#firstRing && this.#firstRingBranches !== false) {
+      const root = state.with(surroundingsAt, world.id({ ...world.at(state[surroundingsAt] as number), done: -1 }))
+      this.#successor.load(root)
+      this.#firstRingBranches ??= this.#firstRing.dependsOnOrder()
+      this.#successor.reset()
+      if (this.#firstRingBranches) return undefined
+    }
     if (this.#initial || (rounds && this.model.world.faults.restarts > 0)) {
       this.#successor.load(state)
       return undefined
@@ -148,7 +166,8 @@ export class Space {
     this.parts.monitors.take()
     this.#successor.load(state)
     if (this.parts.isRoot(state)) {
-      this.#initial?.expand((combination, failure) => this.#report(kindOf.initial, 0, combination, failure))
+      const initial = this.#initial ?? this.#firstRing
+      initial?.expand((index, outcome) => this.#report(kindOf.initial, 0, index, outcome))
       return
     }
     if (this.model.world.gone && this.#faults.expandLeavers(state)) return

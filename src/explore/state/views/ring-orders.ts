@@ -44,6 +44,7 @@ interface RingState {
 
 /** The limit on states of one ring. Beyond it, the members reply to each other for ever or have too many interleavings. */
 const mostRingStates = 20 * roundLimit
+export const tooManyInterleavings = 'a ring has too many interleavings to explore'
 
 /**
  * Explores every delivery order of a ring's multicasts. An order is total, shared by all members and FIFO per sender. Equal results
@@ -122,7 +123,7 @@ export class RingOrders {
       if (at > mostRingStates) {
         this.#pulse(`${mostRingStates} states in one ring`)
         // A caller that cannot stop at a limit must not lose the transition.
-        return [this.#endOf(ring, state, 'a ring has too many interleavings to explore')]
+        return [this.#endOf(ring, state, tooManyInterleavings)]
       }
       const done = interrupted
         ? state.modes.every(mode => mode === over)
