@@ -70,6 +70,13 @@ describe('a property for each node or value', () => {
     expect(report(workers('leadsTo p for n in nodes: 7 in n.jobs ~> false')).verdict).toBe('vacuous')
   })
 
+  test.each(['eventually', 'always eventually'])('is vacuous when `%s` ranges over nothing', temporal => {
+    expect(report(workers(`${temporal} p for j in [1 .. 0]: j in Ledger.open`))).toMatchObject({
+      verdict: 'vacuous',
+      vacuous: [`an instance of ${temporal} p`],
+    })
+  })
+
   test('reports a runtime error in its condition', () => {
     const { findings } = report(workers('leadsTo p for n in nodes: 1 div (2 - size(n.jobs)) >= 0 ~> true'))
     expect(findings).toMatchObject([{ length: 2, text: expect.stringContaining('div 0') }])

@@ -43,11 +43,17 @@ export function* liveness(
       const { edges, ...rest } = found
       const path = edges.map(graph.action)
       findings.push({ property: property.name, ...rest, length: path.length, path, steps: replay(space, path).steps })
-    } else if (bounds.length > 0 && !isSwitchedOff(property) && Array.isArray(formulas) && !isTested(graph, formulas))
+    } else if (hasNoInstance(property, formulas)) vacuous.push(`an instance of ${property.temporal} ${property.name}`)
+    else if (bounds.length > 0 && !isSwitchedOff(property) && Array.isArray(formulas) && !isTested(graph, formulas))
       vacuous.push(`a fair behaviour within the bounds that tests ${property.temporal} ${property.name}`)
   }
   if (findings.length > 0) return { ...safe, verdict: 'violated', findings }
   return vacuous.length > safe.vacuous.length ? { ...safe, verdict: 'vacuous', vacuous } : safe
+}
+
+/** Whether the `for` of a property ranges over nothing. For `leadsTo`, the safety search reports that as an antecedent that never held. */
+function hasNoInstance({ temporal }: ClosedProperty, formulas: ReturnType<typeof formulasOf>): boolean {
+  return temporal !== 'leadsTo' && Array.isArray(formulas) && formulas.length === 0
 }
 
 /** A derived model disables a property by restating it as `true`. */
