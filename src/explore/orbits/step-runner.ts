@@ -164,7 +164,10 @@ export class StepRunner {
         chosen: chosen.map(back),
       }
     }
-    const input = locals.inputs.at(locals.input(inputUnder(renaming)))
+    const inputId = locals.input(inputUnder(renaming))
+    const input = locals.inputs.at(inputId)
+    // An idle command is not enabled, so a placeholder that decides whether it is idle affects the result.
+    const isCommand = this.#parts.operated[renamedNode]?.includes(inputId) === true
     const { machines } = own.node.stack
     this.#choices.take()
     const { results: outcomes, splitOn } = forAllValues(
@@ -190,7 +193,11 @@ export class StepRunner {
               state: renaming === identity ? restored : this.#renamed(own, restored, back),
               left: [],
             })
-            return this.#renamedSignals(own, { ...emptyOutcome, next: adopted, signals, emitted }, back)
+            return this.#renamedSignals(
+              own,
+              { ...emptyOutcome, next: adopted, signals, emitted, idle: isCommand && step.idle },
+              back,
+            )
           }
         } catch (error) {
           if (!(error instanceof Breach)) throw error
@@ -201,6 +208,7 @@ export class StepRunner {
       outcomeKey,
     )
     this.#splitOn.push(...splitOn)
+    for (const outcome of outcomes) locals.noteOutcome(inputId, outcome)
     return { outcomes, chosen: this.#choices.take().map(back) }
   }
 
@@ -246,8 +254,8 @@ export class StepRunner {
   }
 }
 
-function outcomeKey({ next, breach, signals, emitted }: Outcome): string {
-  return `${next} ${breach} ${signals.map(key).join()} ${emitted.map(key).join()}`
+function outcomeKey({ next, breach, signals, emitted, idle }: Outcome): string {
+  return `${next} ${idle} ${breach} ${signals.map(key).join()} ${emitted.map(key).join()}`
 }
 
 /**

@@ -185,8 +185,13 @@ export class Locals {
       index = this.outcomes.push(this.#run(this.states.at(local), this.inputs.at(input), local)) - 1
       this.#stepCache.set(local, input, index)
     }
-    if (!this.probing && !(this.outcomes[index] as Outcome).idle) this.#acted.add(input)
+    this.noteOutcome(input, this.outcomes[index] as Outcome)
     return index
+  }
+
+  /** Records an outcome of an input for `acted`. A caller of `step` must do so itself. */
+  noteOutcome(input: number, { idle }: Outcome): void {
+    if (!this.probing && !idle) this.#acted.add(input)
   }
 
   /** Runs the reducers without the cache. Throws `Breach` on a runtime error in the spec. */
