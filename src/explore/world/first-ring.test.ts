@@ -64,6 +64,11 @@ describe.each([
     ])
   })
 
+  test('reports members that all reply to every message as a livelock', () => {
+    const { findings } = search(specOf('always p: 1.count == 0', 'emit Multicast(payload: 1)'))
+    expect(findings).toMatchObject([{ property: 'breach', text: expect.stringMatching(/^livelock/), length: 0 }])
+  })
+
   test('starts a behaviour in each result', () => {
     expect(search(specOf('eventually p: 1.last != Some(1)')).verdict).toBe('violated')
     expect(search(specOf('eventually p: 1.last != None')).verdict).toBe('holds')
