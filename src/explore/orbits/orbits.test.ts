@@ -322,7 +322,7 @@ function countOrbitsNaively(closed: ClosedModel): number {
   const add = (state: Int32Array) => {
     if (seen.has(state.join())) return
     seen.add(state.join())
-    keys.add(keyOf(state))
+    if (!parts.isRoot(state)) keys.add(keyOf(state))
     open.push(state.slice())
   }
   space.begin()
