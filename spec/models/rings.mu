@@ -49,7 +49,7 @@ model LastOfThree of Uniqueness {
     restarts <= 0
   }
   sometimes shrinks: exists n in alive: n.quorate and n.known[n.id].expected == 2
-  expect holds, distinct 1_457
+  expect holds, distinct 2_129
 }
 /// But between a new view and its own first word in it a node still acts by the last one: where its window ends just then, it
 /// counts those who are there, itself, and goes on.
