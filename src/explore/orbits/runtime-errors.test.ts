@@ -95,9 +95,15 @@ describe('runtime errors in the search with counter abstraction', () => {
       expect(findingsOf(report)).toEqual([{ property: 'breach', text: expect.stringMatching(/^livelock/), length: 1 }])
   })
 
-  it.runIf(thorough)('leaves the full search incomplete if a ring has too many states', () => {
+  it.runIf(thorough)('has the full search report a livelock whose replies never repeat', () => {
     const deliver = 'if x == 1 { emit Multicast(payload: payload + 1) }'
     const report = explore(closedOf(specOf({ deliver, faults })))
+    expect(findingsOf(report)).toEqual([{ property: 'breach', text: expect.stringMatching(/^livelock/), length: 1 }])
+  })
+
+  it.runIf(thorough)('leaves the full search incomplete if a ring has too many states', () => {
+    const install = 'for i in [1 .. 30] { emit Multicast(payload: 1) }'
+    const report = explore(closedOf(specOf({ install, nodes: 'nodes 4 of S' })))
     expect(report).toMatchObject({ verdict: 'incomplete', limit: '200000 states in one ring', findings: [] })
   })
 

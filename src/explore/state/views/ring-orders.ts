@@ -120,6 +120,8 @@ export class RingOrders {
     for (let at = 0; at < queue.length; at++) {
       const state = queue[at] as RingState
       if (at % 64 === 63) this.#pulse()
+      // Replies that never repeat a state are cut off at the same length as in `ViewRounds`.
+      if (state.order.length > roundLimit) return [this.#endOf(ring, start, livelockText)]
       if (at > mostRingStates) {
         this.#pulse(`${mostRingStates} states in one ring`)
         // A caller that cannot stop at a limit must not lose the transition.
