@@ -164,7 +164,7 @@ async function firstCopy(sites: Sites, checks: Checks): Promise<void> {
   await sites.replicate(
     a,
     0,
-    /would be updated\n {2}create group shop.*value="second".*shop-prefers is not replicated/s,
+    /would be updated\n {2}create group shop.*name="label" site-local="true".*shop-prefers is not replicated/s,
     '--dry-run',
   )
   checks.expect('nothing has changed so far', before === (await sites.configuration(b)))
