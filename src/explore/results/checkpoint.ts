@@ -81,7 +81,7 @@ export function saveParts({ parts, fired }: Space): Saved {
   ])
 }
 
-/** Interns the saved values in a fresh space. Throws if an id differs, which means that the file is from another model. */
+/** Interns the saved values in a fresh space, and begins it. Throws if an id differs, which means that the file is from another model. */
 export function restoreParts(space: Space, saved: Saved): void {
   const [fired, worlds, monitors, inboxes, locals] = restore(saved) as [
     number[],
@@ -90,7 +90,6 @@ export function restoreParts(space: Space, saved: Saved): void {
     number[][][],
     { inputs: LocalInput[]; states: Local[]; taken: string[]; acted: number[] }[],
   ]
-  space.fired.set(fired)
   const same = (found: number, wanted: number) => {
     if (found !== wanted) throw new Error('the checkpoint does not belong to this model')
   }
@@ -105,6 +104,11 @@ export function restoreParts(space: Space, saved: Saved): void {
     for (const [id, contents] of all.entries()) same(space.parts.inboxes[i]?.adopt(contents) ?? -1, id)
   for (const [id, one] of worlds.entries()) same(space.parts.world.id(one), id)
   for (const [id, one] of monitors.entries()) same(space.parts.monitors.adopt(one), id)
+  space.begin()
+  space.fired.set(fired)
+  // An earlier release knew no root here, so its search lacks the other initial states.
+  if (space.hasRoot && space.parts.world.size > worlds.length)
+    throw new Error('the checkpoint covers only one delivery order of the first ring: start the search again')
 }
 
 export function saveCoverage(coverage: Coverage): Saved {

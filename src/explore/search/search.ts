@@ -313,7 +313,6 @@ export class Search {
 
   /** Restores everything but the visited states. */
   protected restore({ search, parts, coverage }: Checkpoint): void {
-    this.space.begin()
     restoreParts(this.space, parts)
     restoreCoverage(this.#coverage, coverage)
     this.depth = search.depth

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { exchangeable } from '../reduce/exchangeable.ts'
-import { noLimits, type Report } from '../results/report.ts'
+import { noLimits, type Report, type SavedSearch } from '../results/report.ts'
 import { depthFirst } from '../search/depth.ts'
 import { defaultSearchOptions, explore, type SearchOptions } from '../search/search.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
@@ -79,4 +79,30 @@ test('symmetry reduction merges the results of the first ring', () => {
   const source = specOf('always p: forall n in nodes: n.last != None')
   const { model, closed } = modelOf(source)
   expect(breadthFirst({ reduce: exchangeable(model, closed) })(source)).toMatchObject({ verdict: 'holds', distinct: 1 })
+})
+
+describe('a checkpoint of a search that followed one order of the first ring', () => {
+  const resumed = (deliver: string) => {
+    const clause = 'always p: forall n in alive: n.count < 9'
+    const modelWith = (order: string) => closedOf(specOf(clause, deliver, `${order} partitions <= 2`))
+    let resume: SavedSearch | undefined
+    explore(modelWith(''), { ...noLimits, depth: 2 }, now => {
+      resume = now.save?.() ?? resume
+    })
+    if (!resume) throw new Error('the search saved nothing')
+    const whole = explore(modelWith(', any order'), noLimits)
+    return {
+      whole,
+      rest: explore(modelWith(', any order'), noLimits, () => {}, [], { ...defaultSearchOptions, resume }),
+    }
+  }
+
+  test('is resumed if the order does not matter', () => {
+    const { whole, rest } = resumed('count := count + 1')
+    expect(rest).toMatchObject({ verdict: 'holds', distinct: whole.distinct })
+  })
+
+  test('is refused if it lacks initial states', () => {
+    expect(() => resumed('last := Some(from)')).toThrow(/only one delivery order/)
+  })
 })
