@@ -973,7 +973,8 @@ function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
     }
   }
   if (last2 === null) return emptySet<NodeId>()
-  return without(last2.members, keysOf(state.reports))
+  const m2 = last2
+  return without(m2.members, keysOf(state.reports))
 }
 
 /** The next: behind all that anybody was in, or was about to be in. (spec/view-filter.mu:222) */

@@ -94,13 +94,14 @@ export function withFencing(work: Work_): Work_ {
     }
   }
   if (dcAction !== null) {
-    if (itemAt(work2.actions, dcAction, '43:8').task === 'Shutdown') {
+    const a2 = dcAction
+    if (itemAt(work2.actions, a2, '43:8').task === 'Shutdown') {
       for (const b of shutdowns.items) {
-        work2 = tie(work2, b, dcAction, Bond$After)
+        work2 = tie(work2, b, a2, Bond$After)
       }
     }
     for (const b2 of (work2.options.concurrentFencing ? fencing : drop(fencing, size(fencing) - 1)).items) {
-      work2 = tie(work2, b2, dcAction, Bond$After)
+      work2 = tie(work2, b2, a2, Bond$After)
     }
   } else {}
   return work2

@@ -155,10 +155,9 @@ export function ofGroup(work: Work_, r: number): Work_ {
         if (size(itemAt(work2.resources, m, '73:8').active) !== 0) {
           matched: {
             if (previous !== null) {
-              if (ordered(work2, r) &&
-                size(itemAt(work2.resources, previous, '74:55').active) === 0 &&
-                lastActive !== null) {
-                work2 = orderTasks(work2, m, 'Stop', lastActive ?? previous, 'Stop', Bond$After)
+              const b = previous
+              if (ordered(work2, r) && size(itemAt(work2.resources, b, '74:55').active) === 0 && lastActive !== null) {
+                work2 = orderTasks(work2, m, 'Stop', lastActive ?? b, 'Stop', Bond$After)
                 break matched
               }
             }
@@ -378,9 +377,10 @@ export function ofPromotable(work: Work_, r: number): Work_ {
     work2 = orderTasks(work2, i, 'Demote', r, 'Demoted', Bond$ShowsNext)
     matched: {
       if (previous !== null) {
+        const b = previous
         if (ordered(work2, r)) {
-          work2 = orderTasks(work2, previous, 'Promote', i, 'Promote', Bond$After)
-          work2 = orderTasks(work2, i, 'Demote', previous, 'Demote', Bond$After)
+          work2 = orderTasks(work2, b, 'Promote', i, 'Promote', Bond$After)
+          work2 = orderTasks(work2, i, 'Demote', b, 'Demote', Bond$After)
           break matched
         }
       }

@@ -118,8 +118,9 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
       for (const i of members.items) {
         matched: {
           if (template !== null) {
-            if (isAlike(itemAt(given2.resources, template, '69:29'), itemAt(given2.resources, i, '69:49'))) {
-              const updated = itemAt(work.resources, template, '70:23')
+            const m = template
+            if (isAlike(itemAt(given2.resources, m, '69:29'), itemAt(given2.resources, i, '69:49'))) {
+              const updated = itemAt(work.resources, m, '70:23')
               work = alter(work, {
                 resources: replaceAt(
                   work.resources,
