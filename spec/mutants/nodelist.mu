@@ -47,7 +47,7 @@ mutant AddsWhoeverJoins of Nodelist on NodelistEdits {
 
 /// A node that starts alone adds itself.
 mutant AmendsWithoutQuorum of Nodelist on NodelistRestarts {
-  change `where cib.quorate` to `where true`
+  change `Some(cib) and cib.quorate` to `Some(cib)`
   caught by needsQuorum
 }
 

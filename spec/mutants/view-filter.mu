@@ -52,7 +52,7 @@ mutant TakesOldMessages of ViewFilter on Late2Says {
 
 /// What is said of a ring does not wait for quorum to tell of it.
 mutant DoesNotWaitForQuorum of ViewFilter on Views3 {
-  change `None => ignore "quorum has not told of this ring yet"` to `None => emit Cast(message: State(Report(at, incarnation, standing, view, company, memory, true, steady)))`
+  change `when verdict is Some(quorate) else "quorum has not told of this ring yet"` to `let quorate = verdict ?? true`
   caught by primary
 }
 
