@@ -70,10 +70,12 @@ describe('a model as a TLA+ module', () => {
   test.runIf(thorough)('exactly these models are unsupported', () => {
     const all = modelsIn(shipped).filter(one => !isSupported(one, shipped))
     // All of these run the controller's machines, or have clocks.
-    const ofFaults =
-      'cluster-faults cluster-edits cluster-words attributes migration fence-history watchdog unowned registry'
-        .split(' ')
-        .flatMap(name => shipped.modules.get(`models/${name}`)?.models ?? [])
+    const ofFaults = [
+      'cluster-faults cluster-edits cluster-words attributes migration fence-history watchdog unowned registry',
+      'ticket-convergence site-outages remote-fencing',
+    ]
+      .flatMap(names => names.split(' '))
+      .flatMap(name => shipped.modules.get(`models/${name}`)?.models ?? [])
     const refused = all.filter(one => !ofFaults.includes(one))
     expect(all.length - refused.length).toBe(ofFaults.length)
     expect(refused.map(one => one.name).sort()).toEqual([
