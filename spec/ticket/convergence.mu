@@ -8,7 +8,8 @@
 /// - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its conditions pass.
 /// - The ticket is in use: a grant has succeeded, and no revoke was requested since. A manual ticket never fails over.
 /// - No owner has to keep the ticket for safety. It has to while its resources may be active and it cannot see them stop: its cluster
-///   node was killed or lost quorum under the running member, left the resources running, or left other nodes behind.
+///   node was killed or lost quorum under the running member, left the resources running, or left other nodes behind; or a
+///   stop has failed and fencing still fails.
 
 use ticket: Answered, WriteTicket
 

@@ -6,7 +6,7 @@ import type { TicketStatus } from '../../tickets/ticket.ts'
 import { isQuorate } from './beliefs.ts'
 import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
-import { type Machine, memberOf, type Process, runs, type World } from './world.ts'
+import { faultOn, type Machine, memberOf, type Process, runs, type World } from './world.ts'
 
 /** Feeds the monitor of `spec/ticket/convergence.mu`. */
 export interface Convergence {
@@ -42,7 +42,9 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
 
   /** The last assumption: an owner that cannot see its resources stop keeps the ticket. */
   function mustKeep({ machine, status }: Member): boolean {
-    if (status.state !== 'Leader' || hasCluster(machine) || status.nodeDown === absenceTexts.SiteDown) return false
+    if (status.state !== 'Leader') return false
+    if (status.releasing && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
+    if (hasCluster(machine) || status.nodeDown === absenceTexts.SiteDown) return false
     const process = machine.processes.get('booth') as Process
     return (
       booth?.floating || responsible.has(process) || status.releasing || status.nodeDown === absenceTexts.LeftActive
