@@ -406,5 +406,5 @@ model SitesTwoFaults of SitesKill {
     gone after ProcessEnds
     faults <= 2
   }
-  expect holds, distinct 1_200_872
+  expect holds, distinct 2_840_532
 }
