@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { thorough } from '../../testing/random.ts'
 import { noLimits, type Report } from '../results/report.ts'
+import { depthFirst } from '../search/depth.ts'
 import { explore } from '../search/search.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 import { exploringOrbits } from './search.ts'
@@ -105,6 +106,14 @@ describe('runtime errors in the search with counter abstraction', () => {
     const install = 'for i in [1 .. 30] { emit Multicast(payload: 1) }'
     const report = explore(closedOf(specOf({ install, nodes: 'nodes 4 of S' })))
     expect(report).toMatchObject({ verdict: 'incomplete', limit: '200000 states in one ring', findings: [] })
+  })
+
+  it.runIf(thorough)('leaves the depth-first search incomplete if a ring has too many states', () => {
+    const install = 'for i in [1 .. 30] { emit Multicast(payload: 1) }'
+    const search = depthFirst(closedOf(specOf({ install, nodes: 'nodes 4 of S' })), noLimits)
+    let step = search.next()
+    while (!step.done) step = search.next()
+    expect(step.value).toMatchObject({ verdict: 'incomplete', limit: '200000 states in one ring', findings: [] })
   })
 
   it.runIf(thorough)('is incomplete if a ring has too many states', () => {

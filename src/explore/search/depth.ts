@@ -5,7 +5,14 @@ import { Coverage, neverTaken } from '../results/coverage.ts'
 import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
 import { type LastAction, pathTo, replay } from '../results/path.ts'
-import type { Conclusion, Finding, Limits, Progress, Report } from '../results/report.ts'
+import {
+  type Conclusion,
+  type Finding,
+  LimitReached,
+  type Limits,
+  type Progress,
+  type Report,
+} from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
 import { Store } from '../tables/store.ts'
@@ -62,6 +69,18 @@ class DepthSearch {
   }
 
   *run(): Generator<Progress, Conclusion> {
+    this.#space.parts.pulse = reached => {
+      if (reached) throw new LimitReached(reached)
+    }
+    try {
+      return yield* this.#search()
+    } catch (error) {
+      if (error instanceof LimitReached) return this.#incomplete(error.message)
+      throw error
+    }
+  }
+
+  *#search(): Generator<Progress, Conclusion> {
     const first = this.#checker.begin(this.#space)
     this.store.add(this.#space.next, this.#space.hash, -1)
     if (first) return this.#violated(0, first)
