@@ -23,7 +23,10 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
   )
   const idle = busy.length === 0 && !(sites.length === world.sites.length && operator.waiting())
   if (!idle && !overdue) return false
-  const wanted = demands(world, sites, operator.granted() && !oracle.forgot('booth'))
+  const { booth } = world.setup
+  // A floating member keeps a manual grant in its cluster's CIB alone, and no other member restores it.
+  const grantLost = oracle.forgot('booth') || (booth?.manual && booth.floating && oracle.forgot('node'))
+  const wanted = demands(world, sites, operator.granted() && !grantLost)
   const runnable = mapOf(wanted.map(({ role, count }) => [role, count] as const))
   if (!overdue && !recovered(oracle.activity(), runnable, idle)) return false
   oracle.tell(rec({ kind: 'Quiescent', runnable, idle }), () => {
