@@ -27,7 +27,9 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
   // A floating member keeps a manual grant in its cluster's CIB alone, and no other member restores it.
   const grantLost = oracle.forgot('booth') || (booth?.manual && booth.floating && oracle.forgot('node'))
   const wanted = demands(world, sites, operator.granted() && !grantLost)
-  const runnable = mapOf(wanted.map(({ role, count }) => [role, count] as const))
+  // The monitor has forgotten a holder that was excused, so there the count on the machines decides.
+  const monitored = oracle.excused() > 0 ? wanted.filter(one => one.found !== one.count) : wanted
+  const runnable = mapOf(monitored.map(({ role, count }) => [role, count] as const))
   if (!overdue && !recovered(oracle.activity(), runnable, idle)) return false
   oracle.tell(rec({ kind: 'Quiescent', runnable, idle }), () => {
     const wrong = wanted.filter(one => one.found !== one.count)
@@ -48,7 +50,11 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
 /** There is quorum, and some member can fence each node. */
 function mustRecover(world: World, site: Site): boolean {
   const staying = site.machines.filter(one => !keptDown(world, one, 'node'))
-  const fencers = staying.filter(one => !faultOn(world, one, 'fencing-fails') && !faultOn(world, one, 'fencing-slow'))
+  const unimpaired = staying.filter(
+    one => !faultOn(world, one, 'fencing-fails') && !faultOn(world, one, 'fencing-slow'),
+  )
+  // A node that has stopped, and waits to be fenced, cannot stand in for a member whose fencing fails.
+  const fencers = unimpaired.length < staying.length ? unimpaired.filter(one => runs(one, 'node')) : unimpaired
   return staying.some(isQuorate) && reachDevices(site, fencers) && (!site.unfences || fencers.length === staying.length)
 }
 
@@ -77,7 +83,14 @@ function demands(world: World, sites: readonly Site[], owed: boolean): Compared[
   // It is also restored only by the member of its own site, whose resource an operator may have deleted.
   const owner =
     repaired && !(manual && (actual || !sites.every(ticketAt))) ? rightfulOwner(sites, actual, owed) : actual
-  return sites.flatMap(site =>
+  // A revoke that the member's exit has interrupted leaves a manual ticket on standby until the member is back.
+  const awaitsMember = (site: Site): boolean =>
+    manual &&
+    !repaired &&
+    !ticketAt(site) &&
+    site.machines.some(one => clusterAt(one)?.cib.tickets.get('shop') === true)
+  const decided = sites.filter(site => !awaitsMember(site))
+  return decided.flatMap(site =>
     runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(demand => {
       const { resource, promoted } = demand
       const shared = isShared(world, resource, promoted)
