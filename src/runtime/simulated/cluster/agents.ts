@@ -32,7 +32,7 @@ function run(
   world: World,
   process: Process,
   leash: Leash,
-  { recurring, hinders, stops, steps }: Behaviour,
+  { recurring, hinders, stops, probes = false, steps }: Behaviour,
 ): Promise<Outcome> {
   const { machine } = process
   const { clock } = leash.system
@@ -43,7 +43,13 @@ function run(
       end({ kind: 'cancelled', stuck: false })
     }
     const timeout = leash.until - clock.now()
-    const agent: RunningAgent = { recurring, hinders, timeout, kill: () => end({ kind: 'killed', by: 'SIGKILL' }) }
+    const agent: RunningAgent = {
+      recurring,
+      hinders,
+      probes,
+      timeout,
+      kill: () => end({ kind: 'killed', by: 'SIGKILL' }),
+    }
     const cancelTimeout = clock.after(timeout, () => end({ kind: 'timed out', stuck: false }))
 
     function end(outcome: Outcome): void {

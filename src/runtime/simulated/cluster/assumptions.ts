@@ -119,5 +119,7 @@ function canBeCleared(world: World, machine: Machine): boolean {
   const stopsInTime =
     !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.hinders ?? ''))) &&
     !faults.some(one => one.kind === 'agent-fails' && (one.subject === undefined || booth?.dependents.has(one.subject)))
-  return booth?.lossPolicy === 'fence' ? fenceable : stopsInTime
+  // A node is fenced for a lost ticket only once a probe has found the resource there.
+  const probeIsLate = [...machine.agents].some(agent => agent.probes && booth?.dependents.has(agent.hinders ?? ''))
+  return booth?.lossPolicy === 'fence' ? fenceable && !probeIsLate : stopsInTime
 }

@@ -60,6 +60,8 @@ function mustRecover(world: World, site: Site): boolean {
 
 function isIdle(world: World, machine: Machine, checked: boolean): boolean {
   const { units, processes, agents, busyAt } = machine
+  // A fencing that fails halfway may leave the machine off until the repair.
+  if (!checked && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
   if (units.some(unit => !keptDown(world, machine, unit) && !runs(machine, unit))) return false
   if (!checked || !runs(machine, 'node')) return true
   if (processes.get('node')?.leaving || world.clock.now() - busyAt < quiet) return false

@@ -13,6 +13,7 @@ export interface Behaviour {
   readonly recurring: boolean
   readonly hinders?: string | undefined
   readonly stops?: boolean
+  readonly probes?: boolean
   readonly steps: Steps
 }
 
@@ -72,6 +73,7 @@ export function resourceAgent(
   return {
     recurring,
     stops: task === 'stop',
+    probes: task === 'monitor' && !recurring,
     hinders: fault && primitive,
     steps: steps(),
   }

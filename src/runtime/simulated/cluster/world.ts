@@ -78,6 +78,7 @@ export interface RunningAgent {
   readonly recurring: boolean
   /** The resource that it holds up, because a fault makes it slow or hang. */
   readonly hinders: string | undefined
+  readonly probes: boolean
   readonly timeout: number
   readonly kill: () => void
 }
