@@ -58,7 +58,7 @@ export async function run(files: readonly string[], options: CheckConfOptions): 
   }
 }
 
-/** Of the time that is given each file has as much as any other, and what is to be changed as much as what is found. */
+/** Divides the time limit evenly among the files. With `--fix`, half of each share is left for checking the changes. */
 function shareOf({ maxSeconds, fix }: CheckConfOptions, files: number): Pick<CheckConfOptions, 'maxSeconds'> {
   return maxSeconds === undefined ? {} : { maxSeconds: maxSeconds / files / (fix ? 2 : 1) }
 }
