@@ -8,9 +8,16 @@ const root = path.resolve(import.meta.dirname, '..')
 const language = ['core', 'lang']
 const ring = ['os', 'core', 'trace', 'formats', 'gen', 'runtime/host']
 const groups = [...ring, 'specs', 'runtime/ring']
-const running = [...groups, 'runtime/groups', 'runtime/control', 'runtime/daemon']
+const running = [...groups, 'runtime/protocol', 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** New services, a room for each. */
-const services = ['runtime/tickets', 'runtime/satellites', 'runtime/resources', 'runtime/node', 'runtime/ipc']
+const services = [
+  'runtime/tickets',
+  'runtime/satellites',
+  'runtime/resources',
+  'runtime/node',
+  'runtime/ipc',
+  'runtime/pacemaker-tools',
+]
 const anything = [
   ...[
     ...language,
@@ -29,7 +36,7 @@ const anything = [
     'editor',
     'project',
   ],
-  ...['runtime', ...running, ...services, 'runtime/simulated', 'runtime/model'],
+  ...['launch', 'api', ...running, ...services, 'simulate', 'runtime/model'],
 ]
 
 /** Who may import whom; a folder may import itself. The rooms of `runtime` are folders of their own. */
@@ -45,20 +52,23 @@ const mayImport: Record<string, readonly string[]> = {
   client: ['formats', 'os'],
   policy: ['core', 'formats', 'gen'],
   logs: ['core', 'formats', 'gen', 'policy', 'advise', 'runtime/ring', 'report'],
-  report: [...language, 'explore', 'trace', ...running, ...services, 'runtime/simulated'],
+  report: [...language, 'explore', 'trace', ...running, ...services, 'simulate'],
   'runtime/host': ['core', 'trace', 'os'],
   'runtime/ring': ring,
-  'runtime/groups': groups,
-  'runtime/control': [...groups, 'runtime/groups'],
-  'runtime/simulated': [...language, ...running, ...services, 'emit', 'policy'],
+  'runtime/protocol': groups,
+  'runtime/groups': [...groups, 'runtime/protocol'],
+  'runtime/control': [...groups, 'runtime/protocol', 'runtime/groups'],
+  simulate: [...language, ...running, ...services, 'emit', 'policy', 'explore', 'runtime/model'],
+  'runtime/pacemaker-tools': [...running, 'policy', 'runtime/resources'],
   'runtime/node': [...running, ...services],
   'runtime/daemon': running,
   'runtime/tickets': [...running, 'policy'],
   'runtime/ipc': running,
   'runtime/satellites': [...running, 'runtime/ipc', 'runtime/resources'],
   'runtime/resources': [...running, 'policy'],
-  'runtime/model': [...groups, 'lang', 'explore', 'specs', 'runtime/simulated'],
-  runtime: [...running, ...services, 'runtime/simulated', 'runtime/model'],
+  'runtime/model': [...groups, 'lang', 'explore', 'specs'],
+  launch: [...running, ...services, 'simulate'],
+  api: ['simulate', 'runtime/model'],
   specs: [...language, 'formats', 'gen', 'trace'],
   search: [...language, 'explore', 'report', 'specs'],
   advise: [
@@ -69,7 +79,7 @@ const mayImport: Record<string, readonly string[]> = {
     'gen',
     'report',
     'runtime/control',
-    'runtime/simulated',
+    'simulate',
     'search',
     'specs',
   ],
@@ -164,7 +174,9 @@ function betweenFolders(edge: Edge): Edge[] {
 }
 
 const all = sources()
-const code = all.filter(source => !source.test && !source.file.endsWith('.gen.ts'))
+/** Installed wrappers start this path, which only forwards to `pacemaker-tools`. */
+const releasedPath = 'src/runtime/resources/tools/wrapper.ts'
+const code = all.filter(source => !source.test && !source.file.endsWith('.gen.ts') && source.file !== releasedPath)
 
 const imports = code
   .filter(source => source.folder !== 'gen')
@@ -229,7 +241,7 @@ describe('tidy', () => {
         'conformance/suites/listeners/load.ts',
         'src/editor/build-vsix.ts',
         'src/runtime/resources/agents/trial.ts',
-        'src/runtime/resources/tools/wrapper.ts',
+        'src/runtime/pacemaker-tools/wrapper.ts',
         'src/runtime/resources/agents/fence-muster.ts',
       ],
       ...['src/client/index.ts', 'conformance/main.ts', 'conformance/suites/live/bench-ring.ts'],

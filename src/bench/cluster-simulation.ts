@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type CorosyncConf, readCorosyncConf } from '../formats/corosync-conf.ts'
-import type { Setup } from '../runtime/simulated/cluster/setup.ts'
-import { simulateClusters } from '../runtime/simulated/cluster/simulate.ts'
-import { shippedSpec } from '../runtime/simulated/cluster/spec.ts'
+import type { Setup } from '../simulate/cluster/setup.ts'
+import { simulateClusters } from '../simulate/cluster/simulate.ts'
+import { shippedSpec } from '../simulate/cluster/spec.ts'
 import { packageRoot } from '../specs/load.ts'
 
 const runs = 40

@@ -4,7 +4,7 @@ import { rec } from '../core/value.ts'
 import { readCorosyncConf } from '../formats/corosync-conf.ts'
 import { configureFromConf } from '../runtime/control/configure.ts'
 import { evsCodec } from '../runtime/ring/codec.ts'
-import { createSim, type Sim, type SimOptions } from '../runtime/simulated/sim.ts'
+import { createSim, type Sim, type SimOptions } from '../simulate/sim.ts'
 import { corosyncStack } from '../specs/stacks.ts'
 
 const conf = `totem {

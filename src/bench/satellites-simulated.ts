@@ -1,12 +1,12 @@
 import type { Adopted } from '../../gen/satellite/satellite.ts'
 import type { Regular } from '../../gen/types.ts'
 import { type CorosyncConf, readCorosyncConf } from '../formats/corosync-conf.ts'
-import { runSchedule } from '../runtime/simulated/cluster/run.ts'
-import type { Fault } from '../runtime/simulated/cluster/schedule.ts'
-import type { Setup } from '../runtime/simulated/cluster/setup.ts'
-import { drawTrial } from '../runtime/simulated/cluster/simulate.ts'
-import { shippedSpec } from '../runtime/simulated/cluster/spec.ts'
-import type { World } from '../runtime/simulated/cluster/world.ts'
+import { runSchedule } from '../simulate/cluster/run.ts'
+import type { Fault } from '../simulate/cluster/schedule.ts'
+import type { Setup } from '../simulate/cluster/setup.ts'
+import { drawTrial } from '../simulate/cluster/simulate.ts'
+import { shippedSpec } from '../simulate/cluster/spec.ts'
+import type { World } from '../simulate/cluster/world.ts'
 
 const parents = 16
 const seed = 1

@@ -1,4 +1,4 @@
-import { type App, loadModel, type Model, simulate } from '../runtime/index.ts'
+import { type App, loadModel, type Model, simulate } from '../api/runtime.ts'
 import { example } from '../runtime/model/testing/examples.ts'
 
 const customer: App = async node => {

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { loadModel, simulate } from '../api/runtime.ts'
 import { generatedFiles } from '../emit/files.ts'
 import type { TProgram } from '../lang/typed.ts'
 import { packed, tarballName } from '../project/pack.ts'
 import { templateFiles } from '../project/template.ts'
 import { conventionsOf } from '../project/tsconfig.ts'
-import { loadModel, simulate } from '../runtime/index.ts'
 import { loadPortable } from '../specs/load.ts'
 import { refuse } from './shared/refuse.ts'
 

@@ -10,7 +10,7 @@ import {
   originalOf,
   removeWrappers,
   wrappedTools,
-} from '../runtime/resources/tools/installation.ts'
+} from '../runtime/pacemaker-tools/installation.ts'
 import { refuse } from './shared/refuse.ts'
 
 export interface ToolsOptions {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
 import { Inbox, textFrame } from '../formats/control-frames.ts'
-import { readFrame } from '../runtime/groups/request.ts'
+import { readFrame } from '../runtime/protocol/request.ts'
 import { connectGroup } from './index.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-connection-'))

@@ -1,5 +1,5 @@
-import { faultText } from '../runtime/simulated/cluster/schedule.ts'
-import type { Counterexample, Tally } from '../runtime/simulated/cluster/simulate.ts'
+import { faultText } from '../simulate/cluster/schedule.ts'
+import type { Counterexample, Tally } from '../simulate/cluster/simulate.ts'
 
 export function tallyText(seed: number, { runs, faults, simulated, excused }: Tally): string {
   const seeds = runs === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`

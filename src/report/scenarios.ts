@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../runtime/simulated/scenario.ts'
+import type { ScenarioResult } from '../simulate/scenario.ts'
 
 /** Lists the failed scenarios with the values that they inspected, then the number that passed. */
 export function scenariosText(results: readonly ScenarioResult[]): string {

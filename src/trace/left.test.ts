@@ -3,7 +3,7 @@ import { beginIncarnation } from '../../conformance/checker/traces/incarnation.t
 import type { Stack } from '../core/stack.ts'
 import { rec, setOf } from '../core/value.ts'
 import { createHost } from '../runtime/host/host.ts'
-import { simClock } from '../runtime/simulated/sim-clock.ts'
+import { simClock } from '../simulate/sim-clock.ts'
 import { linkMachines, loadSpecs } from '../specs/load.ts'
 import { decodeInput } from './events.ts'
 import type { Event, Header } from './format.ts'

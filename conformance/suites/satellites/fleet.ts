@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { controlPath } from '../../../src/runtime/control/control.ts'
-import { type NodeProcess, nodeProcess } from '../../../src/runtime/processes.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { anyNetwork, confText, type FleetConf } from './conf.ts'
 

@@ -1,7 +1,7 @@
 import { createConnection, type Socket } from 'node:net'
 import path from 'node:path'
 import { listNodes, readKeys, shutDown, trackShutdown } from '../../../src/client/index.ts'
-import { type NodeProcess, nodeProcess } from '../../../src/runtime/processes.ts'
+import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { satelliteAddress, satellitePort } from './conf.ts'
 import { muster } from './fleet.ts'
 import { listen } from './listener.ts'

@@ -1,7 +1,7 @@
 import type { TMutant } from '../../../src/lang/typed.ts'
-import { runSchedule } from '../../../src/runtime/simulated/cluster/run.ts'
-import { drawTrial } from '../../../src/runtime/simulated/cluster/simulate.ts'
-import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/runtime/simulated/cluster/spec.ts'
+import { runSchedule } from '../../../src/simulate/cluster/run.ts'
+import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
+import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { knownSeeds } from './known-seeds.ts'
 

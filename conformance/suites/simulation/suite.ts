@@ -1,6 +1,6 @@
 import { counterexampleLines, tallyText } from '../../../src/report/cluster-simulation.ts'
-import { simulateClusters } from '../../../src/runtime/simulated/cluster/simulate.ts'
-import { shippedSpec } from '../../../src/runtime/simulated/cluster/spec.ts'
+import { simulateClusters } from '../../../src/simulate/cluster/simulate.ts'
+import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
 import type { SuiteResult } from '../suite.ts'
 
 /** Random clusters for one minute, or 5,000 of them with MUSTER_NIGHTLY. Each MUSTER_SEED has 5,000 seeds of its own. */

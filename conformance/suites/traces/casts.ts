@@ -6,7 +6,7 @@ import type { NodeStep } from '../../../src/core/stack.ts'
 import { List, mapOf, rec, setOf } from '../../../src/core/value.ts'
 import type { MachineConfig } from '../../../src/runtime/control/configure.ts'
 import { clusterOf } from '../../../src/runtime/resources/cluster.ts'
-import type { Sim } from '../../../src/runtime/simulated/sim.ts'
+import type { Sim } from '../../../src/simulate/sim.ts'
 import { controllerMachines, corosyncMachines, parentMachines, satelliteMachines } from '../../../src/specs/stacks.ts'
 
 /** Who takes part in a rehearsal, and what the world around them does. */

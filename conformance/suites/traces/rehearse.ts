@@ -1,8 +1,8 @@
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../../src/core/value.ts'
 import { configureNode, type MachineConfig } from '../../../src/runtime/control/configure.ts'
-import { createSim, type Sim } from '../../../src/runtime/simulated/sim.ts'
-import { calmLinks, type Links } from '../../../src/runtime/simulated/sim-net.ts'
+import { createSim, type Sim } from '../../../src/simulate/sim.ts'
+import { calmLinks, type Links } from '../../../src/simulate/sim-net.ts'
 import { type Cast, ring } from './casts.ts'
 
 /** A run of whole nodes on simulated clocks, disks and networks, to be recorded. Equal plans, equal traces. */

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import { close } from '../../explore/model/close.ts'
-import { createSim } from '../../runtime/simulated/sim.ts'
+import { createSim } from '../../simulate/sim.ts'
 import { linkedConf } from './linked.ts'
 import type { Bounds, Voters } from './model.ts'
 

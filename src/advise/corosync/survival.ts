@@ -5,7 +5,7 @@ import type { Node } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { configureNode, machineConfigs, type Promises } from '../../runtime/control/configure.ts'
-import { createSim, type Sim } from '../../runtime/simulated/sim.ts'
+import { createSim, type Sim } from '../../simulate/sim.ts'
 import { generatedMachines } from '../../specs/load.ts'
 
 /** The failures that a cluster survives with quorum. They are found by simulating the spec, not by a formula. */

@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import type { TProgram, TScenario } from '../../lang/typed.ts'
-import { runScenario, type ScenarioResult } from '../../runtime/simulated/scenario.ts'
+import { runScenario, type ScenarioResult } from '../../simulate/scenario.ts'
 
 /** Plays scenarios one after another. */
 export function playScenarios(

@@ -13,8 +13,8 @@ import {
   type ViewGroup,
 } from '../../runtime/control/configure.ts'
 import { isLoopback, readListen } from '../../runtime/control/metrics-server.ts'
-import { wrongGroup } from '../../runtime/groups/request.ts'
 import { startLive } from '../../runtime/node/live.ts'
+import { wrongGroup } from '../../runtime/protocol/request.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { controlPath, openControl } from '../../runtime/control/control.ts'
-import type { Request } from '../../runtime/groups/request.ts'
+import type { Request } from '../../runtime/protocol/request.ts'
 import { muster } from '../../testing/muster.ts'
 import type { Json } from '../../trace/values.ts'
 

@@ -2,7 +2,7 @@ import { readCib } from '../../formats/cib/read-cib.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { ask, controlPath, Refusal } from '../../runtime/control/control.ts'
-import type { Request } from '../../runtime/groups/request.ts'
+import type { Request } from '../../runtime/protocol/request.ts'
 
 /** A request whose optional fields may be left out. */
 export type Question = Request extends infer R ? (R extends Request ? Pick<R, 'do'> & Partial<R> : never) : never

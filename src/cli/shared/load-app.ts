@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import type { ModelOptions, RunOptions, SimulateOptions } from '../../runtime/index.ts'
+import type { ModelOptions, RunOptions, SimulateOptions } from '../../api/runtime.ts'
 import { messageOf, SetupError } from '../../runtime/model/errors.ts'
 
 /** What the module of `--app` exports: options of the library, by their names there. */

@@ -5,10 +5,10 @@ import { noLimits } from '../../explore/results/report.ts'
 import { type Simulation, simulating, type Walks } from '../../explore/search/simulate.ts'
 import { sum } from '../../explore/spread/ranks.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { type Drills, drilling } from '../../runtime/simulated/drill.ts'
 import { drive } from '../../search/drive.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import type { Task } from '../../search/mpi/task.ts'
+import { type Drills, drilling } from '../../simulate/drill.ts'
 import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
 
 // Walks and drills in blocks of consecutive seeds, each at some rank. Put together they are those of a single process.

@@ -6,8 +6,8 @@ import { loadCorosyncConf } from '../../advise/corosync/file.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../../formats/print-conf.ts'
-import { onLoopback } from '../../runtime/cluster.ts'
-import { type NodeProcess, nodeProcess, type ProcessOptions } from '../../runtime/processes.ts'
+import { onLoopback } from '../../launch/cluster.ts'
+import { type NodeProcess, nodeProcess, type ProcessOptions } from '../../launch/processes.ts'
 import { packageRoot } from '../../specs/load.ts'
 
 /** All that takes part, each in a process of its own on loopback. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
+import { answerOf, type NodeProcess, Timeout } from '../../launch/processes.ts'
 import type { Status } from '../../runtime/control/narrate.ts'
 import { sleep } from '../../runtime/host/timer.ts'
-import { answerOf, type NodeProcess, Timeout } from '../../runtime/processes.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Stage, setStage } from './stage.ts'
 

@@ -5,7 +5,7 @@ import path from 'node:path'
 import fc from 'fast-check'
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Json } from '../../trace/values.ts'
-import { readRequest } from '../groups/request.ts'
+import { readRequest } from '../protocol/request.ts'
 import { ask, type Control, follow, openControl, type Served } from './control.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-control-'))

@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net'
 import { type DeliveryParts, FrameWriter, Inbox, longestFrame } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
-import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../groups/request.ts'
 import { countGarbage, noteFlood } from '../host/garbage.ts'
 import { inSlice, sliceIsOver, turnHasTime } from '../host/slices.ts'
+import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../protocol/request.ts'
 import { type Consumer, longestTurn, type Quota } from './quota.ts'
 
 /** A CIB of 16 MiB as a JSON string; in bytes. */

@@ -16,7 +16,7 @@ import {
   textFrame,
 } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
-import { readFrame } from '../groups/request.ts'
+import { readFrame } from '../protocol/request.ts'
 import { ask, type Control, openControl, type Served } from './control.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-frames-'))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Served } from '../control/control.ts'
-import type { Request } from '../groups/request.ts'
+import type { Request } from '../protocol/request.ts'
 import { type Assembly, startDaemon } from './daemon.ts'
 import type { Service } from './service.ts'
 import { realSystem, type System } from './system.ts'

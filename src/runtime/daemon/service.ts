@@ -1,7 +1,7 @@
 import type { NodeStep } from '../../core/stack.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
-import type { Request } from '../groups/request.ts'
+import type { Request } from '../protocol/request.ts'
 
 type Verb = Request['do']
 type Handler<V extends Verb> = (request: Extract<Request, { readonly do: V }>, client: number) => Json | Promise<Json>

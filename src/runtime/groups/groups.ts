@@ -4,10 +4,10 @@ import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { groupBytes, groupText } from '../../formats/group-name.ts'
 import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
+import type { GroupRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { handed, type Said } from './handed.ts'
 import type { Listener } from './listeners.ts'
-import type { GroupRequest } from './request.ts'
 
 /** The clients of process groups on this node: between connections and the signals of `spec/cpg.mu`. It decides nothing. */
 export interface Groups extends Listener {

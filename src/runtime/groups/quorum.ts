@@ -3,10 +3,10 @@ import type { Node, NodeStep } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Clock } from '../host/clock.ts'
+import type { QuorumRequest } from '../protocol/request.ts'
 import type { Listener } from './listeners.ts'
 import type { QuorumStatus, ShownRing } from './quorum-info.ts'
 import { refusalOf } from './refusal.ts'
-import type { QuorumRequest } from './request.ts'
 
 /**
  * Votequorum's users on this node, operators and the daemon of a quorum device: between connections and the signals of

@@ -4,11 +4,11 @@ import { rec } from '../../core/value.ts'
 import { groupBytes } from '../../formats/group-name.ts'
 import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
+import type { ViewRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { handed, type Said } from './handed.ts'
 import type { Listener } from './listeners.ts'
 import { refusalOf } from './refusal.ts'
-import type { ViewRequest } from './request.ts'
 import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
 
 /** The process of the group with views on this node: between connections and the signals of `spec/views.mu`. It decides nothing. */

@@ -3,12 +3,20 @@ import type { Delivered, Installed } from '../../../gen/types.ts'
 import { byName, jsonCodec, parseNamed } from '../../core/codec.ts'
 import { textOf } from '../../core/json.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
+import type { RecordShape } from '../../core/shape.ts'
 import type { Node, NodeStep } from '../../core/stack.ts'
 import { List, rec, setOf } from '../../core/value.ts'
 import { PortError } from '../host/host.ts'
 import { signalOf, signalsLeaving } from '../host/signals.ts'
-import type { ViewSignals } from '../simulated/sim-views.ts'
 import { messageOf } from './errors.ts'
+
+/** The signals between a stack and the membership under it (src/docs/reference/language.md, "Views"). */
+export interface ViewSignals {
+  readonly installed: RecordShape
+  readonly multicast: RecordShape
+  readonly deliver: RecordShape
+  readonly turns?: RecordShape
+}
 
 /** A model with `views` assumes a membership under its stack. On real nodes that is the ring of `spec/evs.mu`. */
 export function ringNode(self: NodeId, ids: readonly NodeId[]): Node {

@@ -15,11 +15,12 @@ import { realSystem } from '../daemon/system.ts'
 import { createGroups } from '../groups/groups.ts'
 import { createQuorum } from '../groups/quorum.ts'
 import { quorumStatus, type ShownRing } from '../groups/quorum-info.ts'
-import type { Request } from '../groups/request.ts'
 import { createViews } from '../groups/views.ts'
 import type { Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
 import type { RingContext } from '../ipc/library.ts'
+import { withTools } from '../pacemaker-tools/service.ts'
+import type { Request } from '../protocol/request.ts'
 import type { Member } from '../resources/cluster.ts'
 import { fenceHistoryOf } from '../resources/fence-history.ts'
 import { resourceMetrics } from '../resources/metrics.ts'
@@ -181,7 +182,9 @@ function ringServices(
     { ...tally, metrics },
     { hears: narrated.hears, status: () => narrated.status(host.state()) },
     ...(members ? [memberLog(nameOf, log), decisionLog(log)] : []),
-    ...(members ? [resourceService(daemon, host, options, peers.members), peers, resourceMetrics(host)] : []),
+    ...(members
+      ? [resourceService(daemon, host, options, peers.members, withTools), peers, resourceMetrics(host)]
+      : []),
   ]
   return { services, reloads, quorum, votes }
 }

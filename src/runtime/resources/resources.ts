@@ -3,11 +3,12 @@ import type { Cluster, ControllerState } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
+import type { Handlers } from '../daemon/service.ts'
 import { answering, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
 import { type Listener, together } from '../groups/listeners.ts'
-import type { ResourceRequest } from '../groups/request.ts'
 import { every } from '../host/clock.ts'
+import type { ResourceRequest } from '../protocol/request.ts'
 import { printable } from './agents/ended.ts'
 import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
@@ -15,6 +16,7 @@ import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
 import { attributeRequests } from './attributes.ts'
+import type { Editor } from './cib/editor.ts'
 import { cibHandlers } from './cib/handlers.ts'
 import { configurationOf } from './configuration.ts'
 import { currentCib } from './current-cib.ts'
@@ -30,8 +32,8 @@ import { dispatching } from './remote/dispatch.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { siteRequests } from './site-requests.ts'
+import type { Surroundings } from './surroundings.ts'
 import { seconds } from './surroundings.ts'
-import { withTools } from './tools/service.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -42,6 +44,9 @@ export interface Resources extends Service {
   readonly close: () => Promise<void>
 }
 
+/** Adds the requests of Pacemaker's tools to the service's own. */
+export type WithTools = (handlers: Handlers, editor: Editor, options: RequestsOptions, around: Surroundings) => Handlers
+
 export interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
   /** Ends the daemon. */
@@ -49,6 +54,7 @@ export interface ResourcesOptions extends RequestsOptions {
   readonly hear: (signal: Named) => void
   readonly system?: System & AgentSystem
   readonly executor: Executor
+  readonly withTools?: WithTools
   readonly log: (event: string, text: string) => void
 }
 
@@ -124,7 +130,7 @@ export function createResources(options: ResourcesOptions): Resources {
         send: alerts.send,
       }),
     ]),
-    requests: withTools(handlers, requests.editor, options, around),
+    requests: options.withTools?.(handlers, requests.editor, options, around) ?? handlers,
     ask: requests.ask,
     shutdown: hurried => {
       if (released) return undefined

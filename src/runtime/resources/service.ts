@@ -8,7 +8,7 @@ import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
-import { createResources } from './resources.ts'
+import { createResources, type WithTools } from './resources.ts'
 
 export interface ResourceServiceOptions {
   readonly folder: string
@@ -24,6 +24,7 @@ export function resourceService(
   { node, state, hear, sendBefore }: Host,
   { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
   members: () => readonly Member[],
+  withTools: WithTools,
 ): Service {
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
@@ -51,5 +52,5 @@ export function resourceService(
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text),
   })
-  return createResources({ node, state, hear, executor, members, log, system, folder, stop: daemon.stop })
+  return createResources({ node, state, hear, executor, members, log, system, folder, stop: daemon.stop, withTools })
 }

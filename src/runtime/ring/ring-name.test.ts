@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { readRequest } from '../groups/request.ts'
 import { viewName } from '../groups/view-names.ts'
+import { readRequest } from '../protocol/request.ts'
 import { readRing, ringName } from './ring-name.ts'
 
 describe('a ring is named as corosync names it', () => {

@@ -1,7 +1,7 @@
 import { accessSync, constants, renameSync } from 'node:fs'
 import path from 'node:path'
 import { makeTrustedFolder, writeNewFile } from '../../../os/trust.ts'
-import { toolNames, versionText } from '../../groups/tool-verbs.ts'
+import { toolNames, versionText } from '../../protocol/tool-requests.ts'
 
 /** Writes a script for each of Pacemaker's tools, which asks the node at `socket`. Throws if agents could not run them. */
 export function writeTools(folder: string, socket: string): void {
@@ -16,9 +16,9 @@ export function writeTools(folder: string, socket: string): void {
   if (/[\s:'"$`\\;&|<>()*?]/.test(folder)) throw new Error(`${folder} has characters that agents do not quote`)
 }
 
-/** The shell words that start a program of `../tools`. */
+/** The shell words that start a program of `pacemaker-tools`. */
 export function commandOf(program: 'client.cjs' | 'wrapper.js', ...args: readonly string[]): string {
-  const file = path.join(import.meta.dirname, '../tools', program)
+  const file = path.join(import.meta.dirname, '../../pacemaker-tools', program)
   return [process.execPath, file, ...args].map(quoted).join(' ')
 }
 

@@ -5,7 +5,7 @@ import { disabled, enabled, inMaintenance } from '../../../policy/edits/roles.ts
 import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
 import { type Pair, type ValueSet, withValue } from '../../../policy/edits/values.ts'
 import { WrongRequest } from '../../../policy/wrong-request.ts'
-import type { Request } from '../../groups/request.ts'
+import type { Request } from '../../protocol/request.ts'
 import type { EditRequest } from '../cib/editor.ts'
 import { withPair, withStandby } from '../cib/pairs.ts'
 

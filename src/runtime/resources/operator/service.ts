@@ -1,7 +1,7 @@
 import type { ControllerState } from '../../../../gen/cluster.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import type { Handlers } from '../../daemon/service.ts'
-import { usualWaitMs } from '../../groups/operator-verbs.ts'
+import { usualWaitMs } from '../../protocol/operator-requests.ts'
 import { entryIn } from '../cluster.ts'
 import { machineState } from '../machines.ts'
 import type { Requests, RequestsOptions } from '../requests.ts'

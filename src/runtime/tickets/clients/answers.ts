@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/machine.ts'
-import { ticketVerbs } from '../../groups/ticket-verbs.ts'
 import { atMost, type Clock } from '../../host/clock.ts'
+import { ticketVerbs } from '../../protocol/ticket-requests.ts'
 import type { Network } from '../network.ts'
 import type { Answer, Ticket } from '../ticket.ts'
 import { attributeLine, peerLines, ticketList } from './listings.ts'

@@ -1,0 +1,130 @@
+// Each module adds to the start of a process, so this one loads next to nothing.
+
+import { connectTrusted } from '../../os/trust.ts'
+import type { ToolName } from '../protocol/tool-requests.ts'
+import { exit } from './exit.ts'
+import type { Output } from './tool.ts'
+
+// An import would also load all that these modules export lazily.
+const { readFileSync } = process.getBuiltinModule('node:fs')
+
+/** `absent`: no node listens at the socket. */
+export type Answer = Output & { readonly absent?: boolean }
+type Request = { readonly tool: ToolName; readonly [field: string]: unknown }
+
+/** A longer `CIB_file` would keep the node from its ring, and is evaluated here. */
+const longestSent = 256 * 1024
+const attempts = 50
+/** After so long without an answer a node is asked whether it is alive, and has as long again to say so. */
+const silenceMs = 30_000
+
+/** Has the node at `socket` run a tool. The node limits how long that takes; one that hangs is given up. */
+export async function call(socket: string, tool: ToolName, args: readonly string[]): Promise<Answer> {
+  const { CIB_file, CIB_shadow, CIB_user: user, OCF_RESOURCE_INSTANCE: instance } = process.env
+  if (CIB_shadow) return failure(tool, exit.unimplemented, 'CIB_shadow is not supported')
+  const request = { do: 'tool', tool, args, instance, user }
+  if (!CIB_file) return askWithInput(socket, request)
+  let cib: string
+  try {
+    cib = readFileSync(CIB_file, 'utf8')
+  } catch (error) {
+    return failure(tool, exit.noSuchObject, `cannot read CIB_file: ${(error as Error).message}`)
+  }
+  const answer = cib.length > longestSent ? undefined : await ask(socket, { ...request, cib })
+  if (answer && answer.code !== exit.notConnected) return answer
+  const { fileTarget, runTool } = await import('./run-tool.ts')
+  return runTool(request, fileTarget(cib, Math.floor(Date.now() / 1000)))
+}
+
+export function finish({ code, stdout, stderr }: Output): void {
+  process.exitCode = code
+  // `crm_mon | grep -q` closes the pipe early.
+  if (stdout !== '') process.stdout.on('error', () => process.exit(exit.error)).write(stdout)
+  if (stderr !== '') process.stderr.write(stderr)
+}
+
+export function failure(tool: string, code: number, message: string): Output {
+  return { code, stdout: '', stderr: `${tool}: ${message}\n` }
+}
+
+/** Only the node parses the command line, so it answers which file it needs. */
+async function askWithInput(socket: string, request: Request): Promise<Answer> {
+  const answer = await ask(socket, request)
+  if (answer.reads === undefined) return answer
+  let input: string
+  try {
+    input =
+      answer.reads === '-'
+        ? await process.getBuiltinModule('node:stream/consumers').text(process.stdin)
+        : readFileSync(answer.reads, 'utf8')
+  } catch (error) {
+    return failure(request.tool, exit.noInput, (error as Error).message)
+  }
+  return input === '' ? failure(request.tool, exit.badData, 'the input is empty') : ask(socket, { ...request, input })
+}
+
+/** A node with too many clients hangs up on the next ones before it reads their requests, so these are repeated. */
+async function ask(socket: string, request: Request): Promise<Answer> {
+  for (let attempt = 0; attempt < attempts; attempt++) {
+    const answer = await askOnce(socket, request)
+    if (answer) return answer
+    await new Promise(resolve => setTimeout(resolve, 200))
+  }
+  return failure(request.tool, exit.notConnected, 'not connected: the node has too many clients')
+}
+
+/** The address of a socket has 107 bytes, and a node may have opened its own by a relative path. */
+function connect(file: string): ReturnType<typeof connectTrusted> {
+  if (Buffer.byteLength(file) <= 107) return connectTrusted({ path: file })
+  const here = process.cwd()
+  process.chdir(file.slice(0, file.lastIndexOf('/')))
+  const socket = connectTrusted({ path: `.${file.slice(file.lastIndexOf('/'))}` })
+  process.chdir(here)
+  return socket
+}
+
+/** Asks a silent node whether it is alive. Resolves with the tool's output if it is not. */
+export async function probe(file: string, tool: ToolName): Promise<Output | undefined> {
+  const answer = await askOnce(file, { do: 'tool', tool, args: ['--version'] }, 'probe')
+  return answer?.code === exit.timeout ? answer : undefined
+}
+
+function timedOut(tool: ToolName): Output {
+  return failure(tool, exit.timeout, 'timed out: the node does not answer. A change may still take effect')
+}
+
+function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'): Promise<Answer | undefined> {
+  const { tool } = request
+  return new Promise(resolve => {
+    const socket = connect(file).setEncoding('utf8')
+    const end = (answer: Answer | undefined): void => {
+      resolve(answer)
+      clearInterval(timer)
+      socket.destroy()
+    }
+    // No fixed limit would do, since `crm_resource --wait` may rightly take an hour.
+    const timer = setInterval(async () => {
+      const hung = role === 'probe' ? timedOut(tool) : await probe(file, tool)
+      if (hung) end(hung)
+    }, silenceMs).unref()
+    let text = ''
+    socket.on('data', (more: string) => {
+      text += more
+      if (!more.endsWith('\n')) return
+      const answer = JSON.parse(text) as Output | { readonly error: string }
+      end('error' in answer ? failure(tool, exit.notConnected, `not connected: ${answer.error}`) : answer)
+    })
+    socket.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {
+      if (['EAGAIN', 'EPIPE', 'ECONNRESET'].includes(code)) return
+      // VirtualDomain and Xen look for these words.
+      const output = failure(
+        tool,
+        code === 'EACCES' || code === 'EPERM' ? exit.noPermission : exit.notConnected,
+        `not connected: ${message}`,
+      )
+      end({ ...output, absent: code === 'ENOENT' || code === 'ECONNREFUSED' })
+    })
+    socket.on('close', () => end(undefined))
+    socket.write(`${JSON.stringify(request)}\n`)
+  })
+}

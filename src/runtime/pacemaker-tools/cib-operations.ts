@@ -1,0 +1,157 @@
+// What the commands of cibadmin make of an exported CIB.
+
+import { applyPatchset } from '../../formats/cib/patchset.ts'
+import { isElement, updating } from '../../formats/cib/verbatim.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { exit, ToolError } from './exit.ts'
+import { select } from './xpath.ts'
+
+/** `scope` is the path of a section. An `xpath` overrides it. */
+export interface Selection {
+  readonly scope: string
+  readonly xpath: string | undefined
+}
+
+/** A whole CIB must not be older than the present one. With a scope, only that section of it counts. */
+export function replaced(root: Element, given: Element, selection: Selection): Element {
+  const { scope, xpath } = selection
+  if (xpath !== undefined) return substituted(root, found(root, given, selection), given)
+  if (given.name !== 'cib' && scope.endsWith(`/${given.name}`)) return withSection(root, scope, () => given)
+  if (given.name !== 'cib') return substituted(root, found(root, given, selection), given)
+  if (scope === '/cib') return notOlder(given, root)
+  const [section] = select(given, scope)
+  if (!section) throw new ToolError(exit.noSuchObject, `the input has no ${scope}`)
+  return withSection(root, scope, () => section)
+}
+
+export function created(root: Element, given: Element, { scope, xpath }: Selection): Element {
+  if (xpath !== undefined || !scope.startsWith('/cib/configuration/'))
+    throw new ToolError(exit.usage, '--create needs a section of the configuration as --scope')
+  return withSection(root, scope, section => {
+    const added = given.name === section.name ? given.children : [given]
+    const twin = added.find(one => isElement(one) && section.children.some(old => isSame(old, one)))
+    if (twin) throw new ToolError(exit.exists, `${nameOf(twin)} exists already`)
+    return { ...section, children: [...section.children, ...added] }
+  })
+}
+
+/** Adds and overwrites attributes and children, and removes none. */
+export function modified(root: Element, given: Element, selection: Selection): Element {
+  function merged(old: Element, update: Element): Element {
+    if (Object.entries(update.attributes).some(isIncrement))
+      throw new ToolError(exit.unimplemented, 'value++ and value+=N are not supported')
+    const children = [...old.children]
+    for (const child of update.children) {
+      const at = isElement(child) ? children.findIndex(one => isSame(one, child)) : -1
+      if (at < 0) children.push(child)
+      else children[at] = merged(children[at] as Element, child)
+    }
+    return { ...old, attributes: { ...old.attributes, ...update.attributes }, children }
+  }
+  const old = found(root, given, selection)
+  return substituted(root, old, merged(old, given))
+}
+
+/** Pacemaker evaluates a value that begins with the name of its attribute, as in `epoch="epoch++"`. */
+function isIncrement([name, value]: readonly [string, string]): boolean {
+  return value.startsWith(`${name}++`) || value.startsWith(`${name}+=`)
+}
+
+/** Deletes the first match, which must have all attributes of `given`. It is no error if there is none. */
+export function deleted(root: Element, given: Element, { scope, xpath }: Selection): Element {
+  refuseStatus(xpath ?? scope)
+  const fits = ({ name, attributes }: Element): boolean =>
+    name === given.name && Object.entries(given.attributes).every(([key, value]) => attributes[key] === value)
+  const old = xpath === undefined ? select(root, `${scope}//*`).find(fits) : select(root, xpath)[0]
+  if (old === root) throw new ToolError(exit.usage, 'the root cannot be deleted')
+  return old ? substituted(root, old, undefined) : root
+}
+
+/** The schemas of Pacemaker 2 only add to each other. */
+export function upgraded(root: Element): Element {
+  const schema = root.attributes['validate-with'] ?? ''
+  if (/^pacemaker-3\.[0-8]$/.test(schema))
+    return { ...root, attributes: { ...root.attributes, 'validate-with': 'pacemaker-3.9' } }
+  if (!/^pacemaker-[0-2]\./.test(schema)) return root
+  throw new ToolError(
+    exit.unimplemented,
+    `${schema} cannot be upgraded here: upgrade a copy, and replace the CIB by it`,
+  )
+}
+
+/**
+ * crmsh sets standby until the next reboot by a patch of the status section. It makes its patches from two readings of the CIB,
+ * so any other change of the status in them is an accident.
+ */
+export function standbyChanges(
+  read: () => Element,
+  patch: Element,
+): readonly { readonly node: string; readonly value: string | null }[] {
+  const children = patch.children.filter(one =>
+    /^\/cib\/status\/.*\/transient_attributes/.test(one.attributes.path ?? ''),
+  )
+  if (children.length === 0) return []
+  const before = read()
+  const after = applyPatchset(before, { ...patch, children })
+  if ('error' in after) throw new ToolError(exit.error, after.error)
+  const states = (root: Element) => childrenOf(within(root, 'status'), 'node_state')
+  const standbyIn = (state: Element | undefined) =>
+    (state && select(state, "//nvpair[@name='standby']")[0]?.attributes.value) ?? null
+  return states(after.root).flatMap((state, at) => {
+    const value = standbyIn(state)
+    return value === standbyIn(states(before)[at]) ? [] : [{ node: state.attributes.uname ?? '', value }]
+  })
+}
+
+function notOlder(given: Element, root: Element): Element {
+  const versionOf = ({ attributes }: Element) => [Number(attributes.admin_epoch ?? 0), Number(attributes.epoch ?? 0)]
+  const [[admin = 0, epoch = 0], [ownAdmin = 0, ownEpoch = 0]] = [versionOf(given), versionOf(root)]
+  if (admin > ownAdmin || (admin === ownAdmin && epoch >= ownEpoch)) return given
+  throw new ToolError(
+    exit.old,
+    `stale version: the input has ${admin}.${epoch}, and the CIB has ${ownAdmin}.${ownEpoch}`,
+  )
+}
+
+function found(root: Element, given: Element, { scope, xpath }: Selection): Element {
+  refuseStatus(xpath ?? scope)
+  const candidates =
+    xpath === undefined ? [...select(root, scope), ...select(root, `${scope}//*`)] : select(root, xpath)
+  const old = candidates.find(one => xpath !== undefined || isSame(one, given))
+  if (!old) throw new ToolError(exit.noSuchObject, `there is no ${xpath ?? nameOf(given)}`)
+  refuseStatus(old.name)
+  return old
+}
+
+function refuseStatus(path: string): void {
+  if (/(?:^|\/)(?:status|node_state|lrm\w*|transient_attributes)(?:$|[/[])/.test(path))
+    throw new ToolError(exit.unimplemented, 'the status section cannot be written: use crm_attribute or crm_resource')
+}
+
+function withSection(root: Element, scope: string, change: (section: Element) => Element): Element {
+  refuseStatus(scope)
+  if (!sections.test(scope)) throw new ToolError(exit.usage, `a CIB has no section ${scope}`)
+  return updating(root, scope.split('/').slice(2), change)
+}
+
+const sections =
+  /^\/cib\/configuration(?:\/(?:crm_config|nodes|resources|constraints|(?:rsc|op)_defaults|acls|fencing-topology|tags|alerts))?$/
+
+function substituted(root: Element, old: Element, now: Element | undefined): Element {
+  function visit(element: Element): Element[] {
+    if (element === old) return now ? [now] : []
+    const children = element.children.flatMap(visit)
+    const same =
+      children.length === element.children.length && children.every((one, at) => one === element.children[at])
+    return [same ? element : { ...element, children }]
+  }
+  return visit(root)[0] as Element
+}
+
+function isSame(old: Element, { name, attributes: { id } }: Element): boolean {
+  return old.name === name && (id === undefined || old.attributes.id === id)
+}
+
+function nameOf({ name, attributes }: Element): string {
+  return `${name} ${attributes.id ?? ''}`.trim()
+}

@@ -1,0 +1,134 @@
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { withNodeAttribute } from '../../policy/edits/values.ts'
+import { exit, ToolError } from './exit.ts'
+import type { Parsed } from './options.ts'
+import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
+
+const shared = {
+  query: '-G --query --get-value',
+  update: '-v --update --attr-value=',
+  delete: '-D --delete --delete-attr',
+  node: '-N -U --node --uname --node-uname=',
+  section: '-l -t --lifetime --type=',
+  quiet: '-q -Q --quiet',
+}
+const options = {
+  ...shared,
+  name: '-n --name --attr-name=',
+  promotion: '-p --promotion?',
+  set: '-s --set-name=',
+  default: '-d --default=',
+  utilization: '-z --utilization',
+}
+type Flags = Parsed<keyof typeof options>['flags']
+type Command = 'query' | 'update' | 'delete'
+
+export const crmAttribute: Tool = defineTool(options, (call, target) => {
+  const { flags, instance } = call
+  const score = 'promotion' in flags && { section: 'reboot', name: scoreName(flags.promotion || instance) }
+  return run(lastOf(call, 'query', 'update', 'delete'), { ...score, ...flags }, target)
+})
+
+export const crmMaster: Tool = defineTool(
+  { ...shared, resource: '-r --resource=' },
+  (call, target) => {
+    const name = scoreName(call.flags.resource ?? call.instance)
+    return run(lastOf(call, 'query', 'update', 'delete'), { section: 'forever', ...call.flags, name }, target)
+  },
+  exit.error,
+)
+
+function scoreName(resource: string | undefined): string {
+  if (!resource) throw new ToolError(exit.usage, 'outside a resource agent, a promotion score needs a resource id')
+  return `master-${resource}`
+}
+
+const setKinds = {
+  status: 'instance_attributes',
+  nodes: 'instance_attributes',
+  crm_config: 'cluster_property_set',
+  rsc_defaults: 'meta_attributes',
+  op_defaults: 'meta_attributes',
+}
+type Section = keyof typeof setKinds
+
+async function run(command: Command | undefined, flags: Flags, target: Target): Promise<string> {
+  const { name, set } = flags
+  const section = sectionOf(flags)
+  const holder = holderOf(section, flags, target)
+  const node = holder?.attributes.uname
+  const found = pairsIn(section, holder, flags, target).filter(one => name === undefined || one.name === name)
+  if (command === undefined || command === 'query') return query(section, found, flags)
+
+  if (!name) throw new ToolError(exit.usage, '--name is required')
+  if (found.length > 1) throw new ToolError(exit.multiple, `${name} is in several sets: choose one with --set-name`)
+  const value = command === 'delete' ? null : literal(flags.update ?? '')
+  const cluster = target.cluster()
+  if (section === 'status') {
+    await cluster.setTransient({ node: node ?? '', name, value, private: undefined, dampen: undefined })
+    return ''
+  }
+  if ('utilization' in flags)
+    await cluster.edit({
+      summary: `set utilization ${name} of ${node}`,
+      change: root => withNodeAttribute(root, node ?? '', { name, value }, 'utilization'),
+    })
+  else await cluster.setPermanent({ section, node, set, name, value })
+  if (value !== null || !found[0] || 'quiet' in flags) return ''
+  const where = `id=${found[0].id}${set === undefined ? '' : ` set=${set}`}`
+  return `Deleted ${section} ${node === undefined ? 'option' : 'attribute'}: ${where} name=${name}\n`
+}
+
+function sectionOf(flags: Flags): Section {
+  const given = flags.section?.toLowerCase() ?? ('node' in flags || 'utilization' in flags ? 'nodes' : 'crm_config')
+  const section = given === 'reboot' ? 'status' : given === 'forever' ? 'nodes' : given
+  if (!Object.hasOwn(setKinds, section))
+    throw new ToolError(
+      exit.usage,
+      `expected one of reboot, forever, ${Object.keys(setKinds).join(', ')}; got ${given}`,
+    )
+  if ('utilization' in flags && section !== 'nodes')
+    throw new ToolError(exit.unimplemented, '--utilization is supported only with --lifetime forever')
+  if ('set' in flags && (section === 'status' || 'utilization' in flags))
+    throw new ToolError(exit.unimplemented, '--set-name is not supported for transient and utilization attributes')
+  return section as Section
+}
+
+function holderOf(section: Section, flags: Flags, target: Target): Element | undefined {
+  if (section !== 'status' && section !== 'nodes') return within(target.configuration(), 'configuration', section)
+  const name = flags.node ?? target.cluster().self.name
+  const node = findNode(target.configuration(), name)
+  if (!node) throw new ToolError(exit.noSuchObject, `there is no node ${name}`)
+  return node
+}
+
+type Pair = Element['attributes']
+
+function pairsIn(section: Section, holder: Element | undefined, flags: Flags, target: Target): readonly Pair[] {
+  // The controller keeps these apart from the attributes that agents set.
+  if (section === 'status' && /^(?:fail-count|last-failure)-/.test(flags.name ?? '')) {
+    const states = childrenOf(within(target.withStatus(), 'status'), 'node_state')
+    const state = states.find(one => one.attributes.uname === holder?.attributes.uname)
+    return childrenOf(within(state, 'transient_attributes', 'instance_attributes'), 'nvpair').map(one => one.attributes)
+  }
+  if (section === 'status')
+    return target
+      .cluster()
+      .attributes()
+      .flatMap(({ node, name, written: value }) =>
+        node === holder?.attributes.uname && value !== null ? [{ name, value }] : [],
+      )
+  return childrenOf(holder, 'utilization' in flags ? 'utilization' : setKinds[section])
+    .filter(set => flags.set === undefined || set.attributes.id === flags.set)
+    .flatMap(set => childrenOf(set, 'nvpair').map(one => one.attributes))
+}
+
+function query(section: Section, found: readonly Pair[], flags: Flags): string {
+  const pairs = found.length === 0 && 'default' in flags ? [{ name: flags.name, value: flags.default }] : found
+  if (pairs.length === 0) throw new ToolError(exit.noSuchObject, `${section} has no ${flags.name ?? 'attributes'}`)
+  return pairs
+    .map(({ name = '', value = '' }) =>
+      'quiet' in flags ? `${value}\n` : `scope=${section}  name=${name} value=${value}\n`,
+    )
+    .join('')
+}

@@ -1,0 +1,139 @@
+import { promoted as promotedRole } from '../../../gen/policy/state.ts'
+import { within } from '../../formats/cib/xml.ts'
+import { instancesOf } from '../../policy/edits/instances.ts'
+import { activeNodes, manualConstraints } from '../../policy/edits/placement.ts'
+import { idOf } from '../../policy/edits/tree.ts'
+import { exit, ToolError } from './exit.ts'
+import type { Parsed } from './options.ts'
+import { getValue, requireResource, setValue } from './resource-values.ts'
+import { defineTool, findNode, lastOf, literal, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
+
+const commands = {
+  get: '-g --get-parameter=',
+  set: '-p --set-parameter=',
+  delete: '-d --delete-parameter=',
+  locate: '-W --locate',
+  move: '-M --move',
+  ban: '-B --ban',
+  clear: '-U --clear',
+  cleanup: '-C --cleanup',
+  refresh: '-R --refresh',
+  restart: '--restart',
+  wait: '--wait',
+}
+const options = {
+  ...commands,
+  resource: '-r --resource=',
+  node: '-N --node=',
+  value: '-v --parameter-value=',
+  meta_attributes: '-m --meta',
+  utilization: '-z --utilization',
+  promoted: '--promoted --master',
+  lifetime: '-u --lifetime=',
+  expired: '-e --expired',
+  timeout: '-T --timeout=',
+  force: '-f --force',
+  quiet: '-Q --quiet',
+}
+type Flags = Parsed<keyof typeof options>['flags']
+
+export const crmResource: Tool = defineTool(options, async (call, target) => {
+  const { flags } = call
+  const command = lastOf(call, ...(Object.keys(commands) as (keyof typeof commands)[]))
+  if (command === undefined) throw new ToolError(exit.usage, 'expected a command; --help lists them')
+  if ('lifetime' in flags)
+    throw new ToolError(exit.unimplemented, '--lifetime needs rules with dates, which are not supported')
+  const resource = flags.resource?.replace(/:\d+$/, '')
+  if (resource !== undefined) requireResource(resource, target)
+  const node = flags.node === undefined ? undefined : findNode(target.configuration(), flags.node)?.attributes.uname
+  if (flags.node !== undefined && node === undefined)
+    throw new ToolError(exit.noSuchObject, `there is no node ${flags.node}`)
+  const report = (text: string): string => ('quiet' in flags ? '' : text)
+
+  if (command === 'wait') {
+    await target.cluster().ask({ do: 'resources-wait', timeout: timeoutOf(flags.timeout) })
+    return ''
+  }
+  if (command === 'cleanup' || command === 'refresh') return report(await cleanUp(command, resource, node, target))
+  // No constraint has a lifetime.
+  if (command === 'clear' && 'expired' in flags) return ''
+  if (resource === undefined) throw new ToolError(exit.usage, '--resource is required')
+  const kind = lastOf(call, 'meta_attributes', 'utilization') ?? 'instance_attributes'
+  switch (command) {
+    case 'get':
+      return getValue(resource, kind, flags.get ?? '', target)
+    case 'set':
+      if (!flags.value) throw new ToolError(exit.usage, '--parameter-value is required')
+      return report(await setValue(resource, kind, { name: flags.set ?? '', value: literal(flags.value) }, target))
+    case 'delete':
+      return report(await setValue(resource, kind, { name: flags.delete ?? '', value: null }, target))
+    case 'locate':
+      return locate(resource, flags, target)
+    case 'restart':
+      if (activeNodes(target.withStatus(), { resource }).length === 0)
+        throw new ToolError(exit.noSuchObject, `${resource} is not active, so it cannot be restarted`)
+      await target.cluster().ask({ do: 'resources-restart', resource, node, timeout: timeoutOf(flags.timeout) })
+      return ''
+    default:
+      return report(await place(command, resource, node, flags, target))
+  }
+})
+
+/** Without a resource, --cleanup is for those that have failed, and --refresh for all. */
+async function cleanUp(
+  command: 'cleanup' | 'refresh',
+  resource: string | undefined,
+  node: string | undefined,
+  target: Target,
+): Promise<string> {
+  const all = () => within(target.configuration(), 'configuration', 'resources')?.children ?? []
+  const named =
+    resource === undefined && command === 'refresh'
+      ? all()
+          .filter(one => one.name !== 'template')
+          .map(idOf)
+      : [resource]
+  for (const one of named) await target.cluster().ask({ do: 'resources-cleanup', resource: one, node })
+  return `Cleaned up ${resource ?? 'all resources'} on ${node ?? 'all nodes'}\n`
+}
+
+function locate(resource: string, flags: Flags, target: Target): string | Output {
+  const places = instancesOf(target.withStatus(), resource).flatMap(({ instance, nodes }) =>
+    nodes.map(node =>
+      'quiet' in flags
+        ? `${node}\n`
+        : `resource ${resource} is running on: ${node}${instance.role === promotedRole ? ' Promoted' : ''}\n`,
+    ),
+  )
+  if (places.length > 0) return [...new Set(places)].join('')
+  return { code: exit.ok, stdout: '', stderr: `resource ${resource} is NOT running\n` }
+}
+
+async function place(
+  action: 'move' | 'ban' | 'clear',
+  resource: string,
+  node: string | undefined,
+  flags: Flags,
+  target: Target,
+): Promise<string> {
+  const cluster = target.cluster()
+  const promoted = 'promoted' in flags
+  const request = { do: 'resources-edit', resource, promoted } as const
+  const [from, ...more] = action === 'move' && node ? activeNodes(target.withStatus(), { resource, promoted }) : []
+  if (from !== undefined && from === node && more.length === 0)
+    throw new ToolError(exit.exists, `${resource} is already ${promoted ? 'promoted' : 'active'} on ${node}`)
+  const constraints = () => manualConstraints(target.configuration())
+  const before = constraints().map(idOf)
+  await cluster.ask({ ...request, action, node })
+  if (from !== undefined && 'force' in flags) await cluster.ask({ ...request, action: 'ban', node: from })
+  const after = constraints()
+  if (action === 'clear')
+    return before.flatMap(id => (after.some(one => idOf(one) === id) ? [] : `Removing constraint: ${id}\n`)).join('')
+  return after
+    .filter(one => idOf(one).startsWith('cli-ban-') && !before.includes(idOf(one)))
+    .map(
+      ({ attributes: a }) =>
+        `WARNING: ${a.id} keeps ${a.rsc} from ${a.node} until it is cleared, even if no other node is left\n`,
+    )
+    .join('')
+}

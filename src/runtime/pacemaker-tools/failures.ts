@@ -1,0 +1,80 @@
+import { readScore } from '../../formats/cib/readings.ts'
+import { childrenOf, type Element } from '../../formats/cib/xml.ts'
+import type { Status } from '../../policy/simulation/cluster-status.ts'
+import { select } from './xpath.ts'
+
+export interface FailedAction {
+  readonly resource: string
+  readonly node: string
+  readonly task: string
+  /** In milliseconds. */
+  readonly interval: number
+  readonly code: number
+  readonly result: string
+  /** Unless the agent has exited by itself. */
+  readonly obstacle: string | undefined
+  readonly reason: string
+  readonly call: string
+  readonly at: number
+}
+
+export interface FailCount {
+  readonly resource: string
+  readonly node: string
+  readonly count: number
+  readonly at: number
+}
+
+/** In the words of Pacemaker's tools, by exit code. */
+const results = [
+  ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
+  ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
+]
+const obstacles: Readonly<Record<string, string>> = { 1: 'Cancelled', 2: 'Timed Out', 4: 'Error', 7: 'Not installed' }
+/** What a probe may find without having failed; the list of resources shows the last two. */
+const findings = [0, 7, 8, 2, 5]
+
+/** The last failure of each resource on each online node. */
+export function failedActions(status: Status): readonly FailedAction[] {
+  return onlineStates(status).flatMap(state =>
+    select(state, '//lrm_resource').flatMap(({ attributes: { id: resource = '' }, children }) =>
+      children.flatMap(({ attributes: a }): FailedAction[] => {
+        const [code, interval, task] = [Number(a['rc-code']), Number(a.interval), a.operation ?? '']
+        const isFinding = task === 'monitor' && interval === 0 && findings.includes(code)
+        if (!a.id?.endsWith('_last_failure_0') || isFinding) return []
+        return [
+          {
+            ...{ resource, node: state.attributes.uname ?? '', task, interval, code, call: a['call-id'] ?? '0' },
+            result: results[code] ?? 'unknown',
+            obstacle: a['op-status'] === '0' ? undefined : (obstacles[a['op-status'] ?? ''] ?? 'Error'),
+            reason: a['exit-reason'] ?? '',
+            at: Number(a['last-rc-change'] ?? 0),
+          },
+        ]
+      }),
+    ),
+  )
+}
+
+/** The sums over all operations of a resource. */
+export function failCounts(status: Status): readonly FailCount[] {
+  return onlineStates(status).flatMap(state => {
+    const sums = new Map<string, FailCount>()
+    for (const { attributes } of select(state, '//transient_attributes//nvpair')) {
+      const [, kind, resource] = /^(fail-count|last-failure)-([^#]+)/.exec(attributes.name ?? '') ?? []
+      if (resource === undefined) continue
+      const sum = sums.get(resource) ?? { resource, node: state.attributes.uname ?? '', count: 0, at: 0 }
+      const { value = '' } = attributes
+      const more =
+        kind === 'fail-count'
+          ? { count: Math.min(sum.count + (readScore(value) ?? 0), 1_000_000) }
+          : { at: Math.max(sum.at, Number(value)) }
+      sums.set(resource, { ...sum, ...more })
+    }
+    return [...sums.values()].filter(one => one.count > 0)
+  })
+}
+
+function onlineStates({ input }: Status): readonly Element[] {
+  return childrenOf(input.document.status, 'node_state').filter(one => one.attributes.crmd === 'online')
+}

@@ -1,0 +1,78 @@
+import { execFileSync } from 'node:child_process'
+import { existsSync, lstatSync, readFileSync, realpathSync, renameSync, rmSync } from 'node:fs'
+import path from 'node:path'
+import { toolNames } from '../protocol/tool-requests.ts'
+import { commandOf, quoted, writeScript } from '../resources/agents/tool-folder.ts'
+import { fileTools } from './queries.ts'
+
+export const wrappedTools: readonly string[] = [...toolNames, ...fileTools].sort()
+
+/** Puts a program aside, and back. */
+export interface Diverter {
+  readonly add: (file: string) => void
+  readonly remove: (file: string) => void
+}
+
+const mark = '# Written by muster tools --install. muster tools --remove restores the original.'
+
+/** The suffix is that of dpkg-divert. */
+export function originalOf(file: string): string {
+  return `${file}.distrib`
+}
+
+export function isWrapper(file: string): boolean {
+  const found = lstatSync(file, { throwIfNoEntry: false })
+  return found?.isFile() === true && found.size < 65_536 && readFileSync(file, 'latin1').includes(`\n${mark}\n`)
+}
+
+/**
+ * After `muster tools --install`, `crm_ticket` is a wrapper that cannot write a lease. This is the socket of its node, unless that node
+ * is not running and the wrapper hands calls to Pacemaker's own program.
+ */
+export function nodeBehind(command: string): string | undefined {
+  const file = realpathSync(command)
+  if (process.env.CIB_file || !isWrapper(file)) return undefined
+  const socket = /wrapper\.js' '((?:[^']|'\\'')*)' /.exec(readFileSync(file, 'utf8'))?.[1]?.replaceAll("'\\''", "'")
+  return socket !== undefined && (existsSync(socket) || !existsSync(originalOf(file))) ? socket : undefined
+}
+
+/** Can be repeated, also after an interruption. */
+export function installWrappers(folder: string, socket: string, diverter: Diverter): void {
+  for (const tool of wrappedTools) {
+    const file = path.join(folder, tool)
+    const original = quoted(originalOf(file))
+    if (!isWrapper(file)) diverter.add(file)
+    const code = [
+      mark,
+      `[ -z "$CIB_file$CIB_shadow" ] || [ ! -x ${original} ] || exec ${original} "$@"`,
+      `exec ${commandOf('wrapper.js', socket, originalOf(file), tool)} "$@"`,
+    ]
+    writeScript(file, code.join('\n'), 0o755)
+  }
+}
+
+export function removeWrappers(folder: string, diverter: Diverter): void {
+  for (const file of wrappedTools.map(tool => path.join(folder, tool))) {
+    if (isWrapper(file)) rmSync(file)
+    // Otherwise a package has written a newer program over the wrapper.
+    if (!existsSync(file)) diverter.remove(file)
+  }
+}
+
+/** An upgrade of Pacemaker's package overwrites the wrappers. */
+export const byRenaming: Diverter = {
+  add: file => {
+    if (existsSync(file)) renameSync(file, originalOf(file))
+  },
+  remove: file => {
+    if (existsSync(originalOf(file))) renameSync(originalOf(file), file)
+  },
+}
+
+/** Upgrades of Pacemaker's package go to the original. */
+export const byDpkg: Diverter = { add: file => divert('--add', file), remove: file => divert('--remove', file) }
+
+function divert(action: string, file: string): void {
+  const args = ['--quiet', '--local', '--rename', '--divert', originalOf(file), action, file]
+  execFileSync('dpkg-divert', args, { stdio: ['ignore', 'ignore', 'pipe'] })
+}

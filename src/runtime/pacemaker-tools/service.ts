@@ -1,0 +1,94 @@
+import type { Configuration, ControllerState } from '../../../gen/cluster.ts'
+import { bare } from '../../formats/cib/verbatim.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import type { Json } from '../../trace/values.ts'
+import type { Handlers } from '../daemon/service.ts'
+import { quorumReport } from '../groups/quorum-info.ts'
+import { readRequest } from '../protocol/request.ts'
+import { attributesOf } from '../resources/attributes.ts'
+import type { Editor, EditRequest, Refused } from '../resources/cib/editor.ts'
+import { entryIn, nameIn } from '../resources/cluster.ts'
+import { fenceHistoryOf } from '../resources/fence-history.ts'
+import { machineState } from '../resources/machines.ts'
+import type { RequestsOptions } from '../resources/requests.ts'
+import { isIdle } from '../resources/status.ts'
+import { withStatus } from '../resources/status-xml.ts'
+import { type Surroundings, seconds } from '../resources/surroundings.ts'
+import { exit, ToolError } from './exit.ts'
+import { fileTarget, runTool } from './run-tool.ts'
+import type { ClusterNode, LiveCluster, Output, Target } from './tool.ts'
+
+/** Adds the request `tool` to `handlers`, through which the tools set attributes. */
+export function withTools(
+  handlers: Handlers,
+  editor: Editor,
+  { node, state }: RequestsOptions,
+  { cluster, system }: Surroundings,
+): Handlers {
+  const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
+  const trees = new WeakMap<Configuration, Element>()
+
+  function configuration(): Element {
+    const root = trees.get(editor.configuration()) ?? bare(editor.current())
+    trees.set(editor.configuration(), root)
+    return root
+  }
+
+  function checked(answer: Json | undefined): Json {
+    const { error, stale } = answer as Partial<Refused>
+    if (error === undefined) return answer as Json
+    if (error.startsWith('timed out')) throw new ToolError(exit.timeout, error)
+    if (!controller().quorate) throw new ToolError(exit.noQuorum, error)
+    // What is wrong with a CIB begins with its position.
+    throw new ToolError(stale ? exit.old : /^\d+:\d+: /.test(error) ? exit.badConfiguration : exit.error, error)
+  }
+
+  /** Names and values have the same limits as on the control socket. */
+  async function ask(given: Parameters<LiveCluster['ask']>[0], client: number): Promise<Json> {
+    const request = readRequest(JSON.stringify(given))
+    if ('error' in request) throw new ToolError(exit.usage, request.error)
+    return checked(await handlers[given.do]?.(request as never, client))
+  }
+
+  async function edit(request: EditRequest): Promise<Output> {
+    const { warnings = [] } = checked(await editor.edit(request)) as { readonly warnings?: readonly string[] }
+    return { code: exit.ok, stdout: '', stderr: warnings.map(one => `warning: ${one}\n`).join('') }
+  }
+
+  function live(client: number): LiveCluster {
+    const { members, quorate } = quorumReport(node, state())?.verdict ?? controller()
+    const nodeOf = (id: number): ClusterNode => ({
+      id,
+      name: nameIn(cluster(), id),
+      // Between two rings the controller has no members.
+      member: members.size > 0 ? members.has(id) : id === node.self || Boolean(entryIn(cluster(), id)?.peer?.member),
+    })
+    return {
+      self: nodeOf(node.self),
+      nodes: cluster().hosts.keys.map(nodeOf),
+      quorate,
+      settled: () => isIdle(controller()),
+      attributes: () => attributesOf(node, state()),
+      setTransient: async change => void (await ask({ do: 'attribute-set', ...change }, client)),
+      setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change }, client)),
+      edit,
+      ask: request => ask(request, client),
+    }
+  }
+
+  return {
+    ...handlers,
+    tool: (request, client) => {
+      const now = seconds(system.clock)
+      const target: Target = {
+        now,
+        configuration,
+        withStatus: () => withStatus(configuration(), node, state()),
+        verbatim: ({ status }) => (status ? withStatus(editor.current(), node, state()) : editor.current()),
+        fencings: () => fenceHistoryOf(node, state()),
+        cluster: () => live(client),
+      }
+      return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, now))
+    },
+  }
+}

@@ -1,0 +1,156 @@
+import { readMs } from '../../formats/cib/readings.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import type { Json } from '../../trace/values.ts'
+import type { Request } from '../protocol/request.ts'
+import { versionText } from '../protocol/tool-requests.ts'
+import { accessDenied } from '../resources/cib/access.ts'
+import type { EditRequest } from '../resources/cib/editor.ts'
+import type { FencingEvent } from '../resources/fence-history.ts'
+import { exit, ToolError } from './exit.ts'
+import { type Parsed, parseOptions, spellings } from './options.ts'
+
+/** `reads`: the call is to be repeated with the text of this file as its `input`; `-` is standard input. */
+export type Output = {
+  readonly code: number
+  readonly stdout: string
+  readonly stderr: string
+  readonly reads?: string
+}
+
+/** What a tool works on: the cluster, or the file that `CIB_file` names. */
+export interface Target {
+  /** Seconds since 1970. */
+  readonly now: number
+  /** The CIB, whose status may be missing. */
+  readonly configuration: () => Element
+  readonly withStatus: () => Element
+  /** With its comments. */
+  readonly verbatim: (wanted: { readonly status: boolean }) => Element
+  /** The oldest first. A file has none. */
+  readonly fencings: () => readonly FencingEvent[]
+  /** Throws for a file. */
+  readonly cluster: () => LiveCluster
+}
+
+/** Each change resolves once this node has applied it, or rejects with a `ToolError`. */
+export interface LiveCluster {
+  readonly self: ClusterNode
+  readonly nodes: readonly ClusterNode[]
+  readonly quorate: boolean
+  /** Nothing is left to be done. */
+  readonly settled: () => boolean
+  readonly attributes: () => readonly TransientAttribute[]
+  readonly setTransient: (change: TransientChange) => Promise<void>
+  readonly setPermanent: (change: PermanentChange) => Promise<void>
+  /** Its output has the warnings. */
+  readonly edit: (request: EditRequest) => Promise<Output>
+  /** Any request of the control socket. */
+  readonly ask: (request: { readonly do: Request['do']; readonly [field: string]: unknown }) => Promise<Json>
+}
+
+export interface ClusterNode {
+  readonly id: number
+  readonly name: string
+  readonly member: boolean
+}
+
+export interface TransientAttribute {
+  readonly node: string
+  readonly name: string
+  readonly value: string | null
+  /** What the scheduler sees: not a private value, nor one that is still dampened. */
+  readonly written: string | null
+}
+
+export interface TransientChange {
+  readonly node: string
+  readonly name: string
+  readonly value: string | null | undefined
+  readonly private: boolean | undefined
+  readonly dampen: number | undefined
+}
+
+export interface PermanentChange {
+  readonly section: 'nodes' | 'crm_config' | 'rsc_defaults' | 'op_defaults'
+  readonly node: string | undefined
+  readonly set: string | undefined
+  readonly name: string
+  readonly value: string | null
+}
+
+export interface Invocation {
+  readonly tool: string
+  readonly args: readonly string[]
+  /** The caller's `OCF_RESOURCE_INSTANCE`. */
+  readonly instance?: string | undefined
+  /** The caller's `CIB_user`. */
+  readonly user?: string | undefined
+  readonly input?: string | undefined
+}
+
+export type Tool = (invocation: Invocation, target: Target) => Promise<Output>
+
+const common = { help: '--help --help-all -?', version: '-$ --version', verbose: '-V --verbose' }
+
+/** `run` returns its standard output, or throws a `ToolError`. */
+export function defineTool<Key extends string>(
+  options: Readonly<Record<Key, string>>,
+  run: (call: Parsed<Key | 'verbose'> & Invocation, target: Target) => string | Output | Promise<string | Output>,
+  usageCode: number = exit.usage,
+): Tool {
+  return async (invocation, target) => {
+    const { tool, args } = invocation
+    try {
+      const parsed = parseOptions<Key | keyof typeof common>(args, { ...options, ...common })
+      const operand = parsed.operands.find(one => one !== '')
+      if (operand !== undefined) throw new ToolError(exit.usage, `Unexpected argument ${operand}`)
+      if ('version' in parsed.flags) return success(`${versionText}\n`)
+      if ('help' in parsed.flags) return success(helpOf(tool, Object.values(options)))
+      const denied = accessDenied(invocation.user, target.configuration)
+      if (denied !== undefined) throw new ToolError(exit.noPermission, denied)
+      const result = await run({ ...invocation, ...(parsed as Parsed<Key | 'verbose'>) }, target)
+      return typeof result === 'string' ? success(result) : result
+    } catch (error) {
+      if (!(error instanceof ToolError)) throw error
+      const { code, message } = error
+      return { code: code === exit.usage ? usageCode : code, stdout: '', stderr: `${tool}: ${message}\n` }
+    }
+  }
+}
+
+function success(stdout: string): Output {
+  return { code: exit.ok, stdout, stderr: '' }
+}
+
+function helpOf(tool: string, options: readonly string[]): string {
+  const suffixes: Readonly<Record<string, string>> = { '=': ' VALUE', '?': ' [VALUE]' }
+  const lines = options.map(one => `  ${spellings(one).join(', ')}${suffixes[one.slice(-1)] ?? ''}\n`)
+  return `Usage: ${tool} [OPTION...]\nMuster supports these options of ${tool}(8):\n${lines.join('')}`
+}
+
+/** Of options that exclude each other, the last one counts. */
+export function lastOf<Key extends string, Some extends Key>(
+  { given }: Parsed<Key>,
+  ...keys: readonly Some[]
+): Some | undefined {
+  return given.findLast(([key]) => keys.includes(key as Some))?.[0] as Some | undefined
+}
+
+/** Node names ignore case, and some agents lower it. */
+export function findNode(root: Element, name: string): Element | undefined {
+  const nodes = childrenOf(within(root, 'configuration', 'nodes'), 'node')
+  return nodes.find(one => one.attributes.uname?.toLowerCase() === name.toLowerCase())
+}
+
+/** Pacemaker would evaluate such a value, so storing it as it is would be wrong. */
+export function literal(value: string): string {
+  if (/^value\+[+=]/.test(value)) throw new ToolError(exit.unimplemented, 'value++ and value+=N are not supported')
+  return value
+}
+
+/** In milliseconds. A bare number is in seconds. */
+export function timeoutOf(text: string | undefined): number | undefined {
+  const ms = text === undefined ? 0 : readMs(text)
+  if (ms === null) throw new ToolError(exit.usage, '--timeout needs a duration, such as 60s')
+  return ms || undefined
+}

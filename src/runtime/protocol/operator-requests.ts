@@ -1,0 +1,42 @@
+import { epoch, value, word } from './cib-requests.ts'
+import { type Field, flag, integer, optional, text, type Verbs } from './fields.ts'
+
+const editActions = [
+  ...['move', 'ban', 'clear', 'enable', 'disable', 'set', 'meta', 'utilization'],
+  ...['attribute', 'property', 'standby', 'online', 'maintenance-on', 'maintenance-off'],
+] as const
+export type EditAction = (typeof editActions)[number]
+
+const action: Field<EditAction> = {
+  expected: `one of ${editActions.join(', ')}`,
+  accepts: (given): given is EditAction => editActions.includes(given as EditAction),
+}
+
+const mostValues = 100
+const values: Field<Readonly<Record<string, string | null>>> = {
+  expected: `an object of 1 to ${mostValues} names, each with ${value.expected}, or null`,
+  accepts: (given): given is Record<string, string | null> => {
+    const pairs = typeof given === 'object' && given !== null && !Array.isArray(given) ? Object.entries(given) : []
+    const isPair = ([name, one]: [string, unknown]) => word.accepts(name) && (one === null || value.accepts(one))
+    return pairs.length > 0 && pairs.length <= mostValues && pairs.every(isPair)
+  },
+}
+
+const node = optional(text('a node name or id', /^[^\p{C}]{1,255}$/u))
+/** In milliseconds. */
+const timeout = optional(integer(1, 86_400_000))
+
+/** The operator's everyday commands. */
+export const operatorVerbs = {
+  /** One change of the CIB. `null` deletes a value. */
+  'resources-edit': {
+    ...{ action, resource: optional(word), node, promoted: optional(flag), values: optional(values) },
+    ...{ epoch: optional(epoch), dryRun: optional(flag) },
+  },
+  /** Answers when the cluster has reacted to all earlier requests, and is idle. */
+  'resources-wait': { timeout },
+  /** Answers when the resource is active again. It goes on if the client disconnects. */
+  'resources-restart': { resource: word, node, timeout, dryRun: optional(flag) },
+} satisfies Verbs
+
+export const usualWaitMs = 600_000

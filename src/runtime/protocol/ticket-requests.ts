@@ -1,0 +1,23 @@
+import { flag, integer, nullable, optional, text, type Verbs } from './fields.ts'
+import { replicationVerbs } from './replication-requests.ts'
+
+const ticket = text('a ticket name')
+
+/** What an operator asks of a site or an arbitrator. */
+export const ticketVerbs = {
+  'ticket-list': {},
+  'ticket-grant': { ticket, immediate: optional(flag) },
+  'ticket-revoke': { ticket },
+  'ticket-release': { ticket },
+  'ticket-bid': { ticket, value: nullable(integer(0, 2 ** 31 - 1)), failback: optional(flag) },
+  'ticket-attributes': { ticket },
+  // The lengths are boothd's.
+  'ticket-attribute': {
+    ticket,
+    name: text('1 to 63 printable characters without spaces', /^[^\p{C}\s]{1,63}$/u),
+    value: nullable(text('up to 127 printable characters', /^[^\p{C}]{0,127}$/u)),
+  },
+  /** What a member asks of the node beside it. */
+  'resources-site': {},
+  ...replicationVerbs,
+} satisfies Verbs

@@ -1,0 +1,73 @@
+import path from 'node:path'
+import type { Clock } from '../../runtime/host/clock.ts'
+import type { AgentSystem, Leash, Outcome, Program } from '../../runtime/resources/agents/program.ts'
+import { fenceAgent } from './fence-agent.ts'
+import { type Behaviour, resourceAgent } from './resource-agent.ts'
+import { whenRunning } from './system.ts'
+import { type Process, type RunningAgent, violate, type World } from './world.ts'
+
+/** Every agent is installed, and sees only what a real one would: its arguments, environment and input. */
+export function agentsOf(world: World, process: Process, clock: Clock): AgentSystem {
+  const { machine } = process
+  return {
+    clock,
+    cores: 2,
+    random: () => machine.r.next() / 2 ** 32,
+    writePidFile: () => undefined,
+    find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
+    spawn: async (program, leash) => {
+      if (leash.signal.aborted || !process.alive) return { kind: 'cancelled', stuck: false }
+      return run(world, process, leash, behaviourOf(program, leash.until - clock.now()))
+    },
+  }
+
+  function behaviourOf(program: Program, timeout: number): Behaviour {
+    const agent = path.basename(program.file).startsWith('fence_') ? fenceAgent : resourceAgent
+    return agent(world, machine, program, timeout)
+  }
+}
+
+/** An agent continues while its daemon is stopped or dead; only the daemon enforces the timeout. */
+function run(
+  world: World,
+  process: Process,
+  leash: Leash,
+  { recurring, hinders, stops, probes = false, steps }: Behaviour,
+): Promise<Outcome> {
+  const { machine } = process
+  const { clock } = leash.system
+  return new Promise(resolve => {
+    const cancel = (): void => {
+      if (stops && process.alive && process.leaving && !process.host?.halted())
+        violate(world, 'cleanShutdown', `${machine.name} exits in the middle of a stop`)
+      end({ kind: 'cancelled', stuck: false })
+    }
+    const timeout = leash.until - clock.now()
+    const agent: RunningAgent = {
+      recurring,
+      hinders,
+      probes,
+      timeout,
+      kill: () => end({ kind: 'killed', by: 'SIGKILL' }),
+    }
+    const cancelTimeout = clock.after(timeout, () => end({ kind: 'timed out', stuck: false }))
+
+    function end(outcome: Outcome): void {
+      if (!machine.agents.delete(agent)) return
+      if (!recurring) machine.busyAt = world.clock.now()
+      cancelTimeout()
+      leash.signal.removeEventListener('abort', cancel)
+      whenRunning(process, () => resolve(outcome))
+    }
+    function proceed(): void {
+      if (!machine.agents.has(agent)) return
+      const { done, value } = steps.next()
+      if (done) end({ kind: 'exited', output: '', errors: '', ...value })
+      else world.clock.at(world.clock.now() + value, proceed)
+    }
+
+    machine.agents.add(agent)
+    leash.signal.addEventListener('abort', cancel)
+    world.clock.at(world.clock.now() + machine.r.between(1, 10), proceed)
+  })
+}

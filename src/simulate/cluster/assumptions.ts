@@ -1,0 +1,125 @@
+import type { WriteTicket } from '../../../gen/ticket.ts'
+import { inMaintenance, isQuorate } from './beliefs.ts'
+import { isFencingFault } from './schedule.ts'
+import { reachDevices } from './setup.ts'
+import { faultOn, type Machine, memberOf, runs, type Site, type World } from './world.ts'
+
+/**
+ * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
+ * not keep to that, so this follows whether they did.
+ */
+export interface Assumptions {
+  /** To be called at each tick and at each fault. */
+  readonly sample: () => void
+  /** The site's member was in trouble, and in the last `acquire-after` the site never had the time and means to clear this machine. */
+  readonly excuses: (machine: Machine) => boolean
+}
+
+/** For a membership change, a fencing and a stop, with the timeouts of two-site setups. */
+const needed = 12_000
+
+export function watchAssumptions(world: World): Assumptions {
+  const { booth } = world.setup
+  const ticket = booth?.conf.tickets[0]
+  if (!booth || !ticket || booth.manual) return { sample: () => undefined, excuses: () => false }
+  const { now } = world.clock
+  const records = world.machines.map(() => ({
+    hinderedAt: 0,
+    hadTimeAt: 0,
+    activatedAt: 0,
+    troubleAt: -ticket.expire,
+    links: '',
+  }))
+  const recordOf = (machine: Machine) => records[machine.index] as (typeof records)[0]
+  const leaseEnds = new Map<Site | undefined, number>()
+  const handedOver = new Set<Machine>()
+  const disturb = ({ site }: Machine): void => {
+    for (const one of site?.machines ?? []) recordOf(one).hinderedAt = now()
+  }
+
+  /** A member that exits at its first SIGTERM answers for what its own machine still runs, also without a node there. */
+  const hasDependent = (machine: Machine): boolean =>
+    [...booth.dependents.keys()].some(one => machine.resources.has(one))
+
+  function canRenew(site: Site): boolean {
+    const member = memberOf(site.machines[0] as Machine)
+    if (handedOver.has(member)) return true
+    return (
+      runs(member, 'booth') &&
+      world.machines.some(one => one.site !== site && runs(one, 'booth') && connected(world, member, one))
+    )
+  }
+
+  world.observers.push({
+    role: (machine, resource, _, active) => {
+      if (active && booth.dependents.has(resource)) recordOf(machine).activatedAt = now()
+    },
+    hears: ({ machine }, kind) => {
+      if (kind !== 'WriteTicket' && kind !== 'DrainTicket') return undefined
+      return signal => {
+        const { granted = true, validFor } = signal as WriteTicket
+        const end = now() + validFor / machine.rate
+        leaseEnds.set(machine.site, granted ? end : Math.min(now(), leaseEnds.get(machine.site) ?? 0))
+      }
+    },
+    started: ({ machine, unit }) => (unit === 'node' ? disturb(machine) : handedOver.delete(machine)),
+    exited: ({ machine, unit, exit }) => {
+      if (unit === 'node') disturb(machine)
+      else if (exit === 'stopped' && !booth.floating && (runs(machine, 'node') || hasDependent(machine)))
+        handedOver.add(machine)
+    },
+  })
+  return {
+    sample: () => {
+      for (const site of world.sites) {
+        const links = site.machines
+          .flatMap(a => site.machines.map(b => runs(a, 'node') && connected(world, a, b)))
+          .join()
+        for (const machine of site.machines) {
+          const record = recordOf(machine)
+          if (leaseEnds.get(site) && !canRenew(site)) record.troubleAt = now()
+          if (links !== record.links || !canBeCleared(world, machine)) record.hinderedAt = now()
+          if (now() - record.hinderedAt >= needed) record.hadTimeAt = now()
+          record.links = links
+        }
+      }
+    },
+    excuses: machine => {
+      const { troubleAt, activatedAt, hadTimeAt } = recordOf(machine)
+      // The site has to get its time, as the fastest clock counts it.
+      if (now() < (leaseEnds.get(machine.site) ?? 0) + 0.98 * ticket.acquireAfter) return false
+      return troubleAt > activatedAt - ticket.expire && hadTimeAt - needed < now() - ticket.acquireAfter
+    },
+  }
+}
+
+function connected(world: World, a: Machine, b: Machine): boolean {
+  const { reaches } = world.net.reach
+  return (
+    reaches(a.index, b.index) && reaches(b.index, a.index) && ![a, b].some(one => faultOn(world, one, 'packet-loss'))
+  )
+}
+
+function canBeCleared(world: World, machine: Machine): boolean {
+  const site = machine.site as Site
+  const { machines } = site
+  const { booth } = world.setup
+  const inSite = (name: string): boolean => machines.some(one => one.name === name)
+  const faults = [...world.faults].filter(one => one.on.every(inSite))
+  // Under these the membership may never settle.
+  const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
+  if (unsettled || machines.some(inMaintenance)) return false
+  const fenceable =
+    !faults.some(isFencingFault) &&
+    reachDevices(
+      site,
+      machines.filter(one => runs(one, 'node') && isQuorate(one)),
+    )
+  if (!runs(machine, 'node')) return fenceable
+  const stopsInTime =
+    !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.hinders ?? ''))) &&
+    !faults.some(one => one.kind === 'agent-fails' && (one.subject === undefined || booth?.dependents.has(one.subject)))
+  // A node is fenced for a lost ticket only once a probe has found the resource there.
+  const probeIsLate = [...machine.agents].some(agent => agent.probes && booth?.dependents.has(agent.hinders ?? ''))
+  return booth?.lossPolicy === 'fence' ? fenceable && !probeIsLate : stopsInTime
+}

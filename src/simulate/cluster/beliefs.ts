@@ -1,0 +1,59 @@
+import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster.ts'
+import { optionsOf } from '../../../gen/policy/options.ts'
+import { quorumInfo } from '../../runtime/groups/quorum-info.ts'
+import { machineState } from '../../runtime/resources/machines.ts'
+import { resourcesStatus } from '../../runtime/resources/status.ts'
+import type { MemberStatus } from '../../runtime/tickets/member.ts'
+import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
+import { decrypted } from '../../trace/encrypted.ts'
+import { maintenanceMark } from './cib.ts'
+import { type Machine, runs, type Site } from './world.ts'
+
+/* All that the simulation reads from the daemons' own state. Where a resource runs is never among it. */
+
+export function clusterAt(machine: Machine): Cluster | undefined {
+  const host = machine.processes.get('node')?.host
+  const at = host?.node.stack.machines.findIndex(one => one.name === 'Controller') ?? -1
+  const controller = host?.state()[at] as ControllerState | undefined
+  return controller && attributed(controller.replica.cluster, controller.attributes)
+}
+
+/** For the last configuration of each machine. */
+const maintained = new WeakMap<Machine, { readonly source: string; readonly found: boolean }>()
+
+export function inMaintenance(machine: Machine): boolean {
+  const cluster = clusterAt(machine)
+  if (!cluster) return false
+  const { cib, source } = cluster
+  const last = maintained.get(machine)
+  const found =
+    last?.source === source ? last.found : optionsOf(cib).maintenance || decrypted(source).includes(maintenanceMark)
+  maintained.set(machine, { source, found })
+  return found
+}
+
+export function isQuorate(machine: Machine): boolean {
+  const host = machine.processes.get('node')?.host
+  return host !== undefined && quorumInfo(host.node, host.state())?.quorate === true
+}
+
+/** No transition is open. */
+export function isSettled(machine: Machine): boolean {
+  const host = machine.processes.get('node')?.host
+  return host !== undefined && resourcesStatus(host.node, host.state())?.settled === true
+}
+
+/** The scheduler has the current value of each attribute of this node, and none that is private. */
+export function attributesWritten({ processes, nodeid }: Machine): boolean {
+  const host = processes.get('node')?.host
+  if (!host) return false
+  const current = machineState(host.node, host.state(), 'Attributes')?.table.get(nodeid) ?? []
+  const seen = machineState(host.node, host.state(), 'Controller')?.attributes.get(nodeid)
+  return [...current].every(([name, one]) => seen?.get(name)?.exact === (one.private ? undefined : one.current?.exact))
+}
+
+/** At the member of this site, if that runs beside a running node. */
+export function ticketAt({ machines }: Site): TicketStatus | undefined {
+  const member = machines.find(one => runs(one, 'booth') && runs(one, 'node'))
+  return (member?.processes.get('booth')?.daemon?.status() as MemberStatus | undefined)?.tickets[0]
+}

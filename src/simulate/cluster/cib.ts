@@ -1,0 +1,133 @@
+import { promoted } from '../../../gen/policy/state.ts'
+import { merged, nobody } from '../../../gen/policy/values.ts'
+import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
+import { readCib } from '../../formats/cib/read-cib.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { inputOf } from '../../policy/input.ts'
+import type { SiteSetup } from './setup.ts'
+
+/** What the simulation needs to know of a CIB. */
+export interface CibFacts {
+  readonly root: Element
+  /** Without fence devices. */
+  readonly primitives: ReadonlyMap<string, Primitive>
+  readonly tickets: readonly string[]
+  /** Nodes have to unfence themselves before they start anything. */
+  readonly unfences: boolean
+  /** The longest interval of a monitor, in milliseconds. */
+  readonly longestInterval: number
+}
+
+export interface Primitive {
+  readonly agent: string
+  /** The outermost group or clone around it, or itself. */
+  readonly top: string
+  /** `clone-max` and `promoted-max`. */
+  readonly mostActive: number
+  readonly mostPromoted: number
+  /** A recurring monitor watches it in each of its roles. */
+  readonly monitored: boolean
+}
+
+export function factsOf(site: SiteSetup): CibFacts {
+  const root = readCib(site.cib, 'CIB').root as Element
+  const { cib } = inputOf(root, 0)
+  const entries = cib.resources.items
+  const primitives = new Map<string, Primitive>()
+  for (const entry of entries) {
+    if (entry.sort !== 'Primitive' || entry.class === 'stonith') continue
+    let top = entry
+    while (top.parent !== null) top = entries[top.parent] as typeof top
+    const meta = new Map([...merged(cib.resourceDefaults, nobody), ...merged(top.meta, nobody)])
+    const monitors = entry.operations.items.filter(
+      one => one.interval > 0 && one.values.get('enabled')?.truth !== false,
+    )
+    primitives.set(entry.name, {
+      ...{ agent: entry.type, top: top.name },
+      mostActive: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
+      mostPromoted: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
+      monitored:
+        monitors.some(one => one.role !== promoted) &&
+        (!meta.get('promotable')?.truth || monitors.some(one => one.role === promoted)),
+    })
+  }
+  const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === 'Needs' ? [one._1.ticket] : [])))
+  const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
+  const unfences = entries.some(one => merged(one.meta, nobody).get('provides')?.text === 'unfencing')
+  return { root, unfences, primitives, tickets: [...tickets], longestInterval }
+}
+
+/** In a CIB in which the operator has a node or a resource in maintenance. */
+export const maintenanceMark = 'simulated-maintenance'
+
+export const edits = ['disable', 'move', 'reconfigure', 'change-agent', 'delete'] as const
+
+/** How an operator's CIB differs from the first one. */
+export interface Version {
+  readonly serial: number
+  /** `maintenance-mode`, the attribute `maintenance` of a node, or `is-managed=false` of a resource. */
+  readonly maintenance: false | { readonly scope: string; readonly name: string }
+  readonly edit?: { readonly how: (typeof edits)[number]; readonly resource: string; readonly node: string }
+}
+
+export function editedCib({ root, primitives }: CibFacts, { serial, maintenance, edit }: Version): string {
+  const id = `simulated-change-${serial}`
+  const { scope, name: maintained = '' } = maintenance || {}
+  const top = edit && primitives.get(edit.resource)?.top
+  const deleted = new Set<unknown>(
+    edit?.how === 'delete' ? [top, ...[...primitives].flatMap(([name, one]) => (one.top === top ? [name] : []))] : [],
+  )
+  const mentions = ({ attributes, children }: Tag): boolean =>
+    Object.values(attributes).some(value => deleted.has(value)) || children.some(mentions)
+
+  function added({ name, attributes }: Tag): Tag[] {
+    if (name === 'crm_config')
+      return [pairs('cluster_property_set', id, { 'maintenance-mode': String(scope === 'cluster') })]
+    if (name === 'node' && scope === 'node' && attributes.uname === maintained)
+      return [pairs('instance_attributes', maintenanceMark, { maintenance: 'true' })]
+    if (name === 'constraints' && edit?.how === 'move')
+      return [tag('rsc_location', { id, rsc: top, node: edit.node, score: 'INFINITY' })]
+    if (name !== 'primitive' || attributes.id !== edit?.resource) return []
+    if (edit?.how === 'disable') return [pairs('meta_attributes', id, { 'target-role': 'Stopped' })]
+    return edit?.how === 'reconfigure' ? [pairs('instance_attributes', id, { simulated: id })] : []
+  }
+  function stays(child: Tag, parent: string): boolean {
+    if (parent === 'cluster_property_set') return child.attributes.name !== 'maintenance-mode'
+    if (parent === 'resources') return !deleted.has(child.attributes.id)
+    return parent === 'constraints' ? !mentions(child) : child.name !== 'status'
+  }
+  function rewritten(one: Tag): Tag {
+    const children = one.children.filter(child => stays(child, one.name))
+    if (one.name === 'configuration' && !children.some(child => child.name === 'crm_config'))
+      children.push(tag('crm_config'))
+    if (scope === 'resource' && one.attributes.id === primitives.get(maintained)?.top)
+      children.unshift(pairs('meta_attributes', maintenanceMark, { 'is-managed': 'false' }))
+    const retyped =
+      edit?.how === 'change-agent' && one.attributes.id === edit.resource && one.attributes.class === 'ocf'
+    return tag(one.name, { ...one.attributes, ...(retyped && { type: id }) }, [
+      ...added(one),
+      ...children.map(rewritten),
+    ])
+  }
+  return printXml(rewritten(root))
+}
+
+/** Of the version that a CIB, a parameter or an agent's name is from; 0 for the first. */
+export function serialOf(cib: string): number {
+  return Number(/simulated-change-(\d+)/.exec(cib)?.[1] ?? 0)
+}
+
+/** Which version gave a resource the agent and parameters that it has in this one. */
+export function definitionOf({ serial, edit }: Version, resource: string): number {
+  return edit?.resource === resource && (edit.how === 'reconfigure' || edit.how === 'change-agent') ? serial : 0
+}
+
+/** A set of name-value pairs. */
+export function pairs(element: string, owner: string, values: Tag['attributes']): Tag {
+  const id = `${owner}-${element}`
+  return tag(
+    element,
+    { id },
+    Object.entries(values).map(([name, value]) => tag('nvpair', { id: `${id}-${name}`, name, value })),
+  )
+}

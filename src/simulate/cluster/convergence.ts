@@ -1,0 +1,81 @@
+import { agreeOnOwner, isServed } from '../../../gen/ticket/convergence.ts'
+import { rec, setOf } from '../../core/value.ts'
+import { absenceTexts } from '../../runtime/tickets/cib-calls.ts'
+import type { MemberStatus } from '../../runtime/tickets/member.ts'
+import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
+import { isQuorate } from './beliefs.ts'
+import type { Operator } from './operator.ts'
+import type { Oracle } from './oracle.ts'
+import { faultOn, type Machine, memberOf, type Process, runs, type World } from './world.ts'
+
+/** Feeds the monitor of `spec/ticket/convergence.mu`. */
+export interface Convergence {
+  /** Whether the members have converged, or the assumptions do not hold. With `overdue`, it is a violation if not. */
+  readonly hasConverged: (overdue: boolean) => boolean
+  /** To be called at each tick. */
+  readonly sample: () => void
+}
+
+interface Member {
+  readonly machine: Machine
+  readonly status: TicketStatus
+}
+
+export function watchConvergence(world: World, oracle: Oracle, operator: Operator): Convergence {
+  const { booth } = world.setup
+  if (!booth) return { hasConverged: () => true, sample: () => undefined }
+  /** Members that have seen their cluster with quorum, or were told by the operator to own the ticket. */
+  const responsible = new WeakSet<Process>()
+  const hosts = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
+  const hasCluster = (machine: Machine): boolean => runs(machine, 'node') && isQuorate(machine)
+
+  world.observers.push({
+    hears: (process, kind) => (kind === 'Answered' ? () => void responsible.add(process) : undefined),
+  })
+
+  function members(): Member[] {
+    return hosts.map(memberOf).flatMap(machine => {
+      const status = runs(machine, 'booth') && (machine.processes.get('booth')?.daemon?.status() as MemberStatus)
+      return status ? [{ machine, status: status.tickets[0] as TicketStatus }] : []
+    })
+  }
+
+  /** The last assumption: an owner that cannot see its resources stop keeps the ticket. */
+  function mustKeep({ machine, status }: Member): boolean {
+    if (status.state !== 'Leader') return false
+    if (status.releasing && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
+    if (hasCluster(machine) || status.nodeDown === absenceTexts.SiteDown) return false
+    const process = machine.processes.get('booth') as Process
+    return (
+      booth?.floating || responsible.has(process) || status.releasing || status.nodeDown === absenceTexts.LeftActive
+    )
+  }
+
+  function hasConverged(overdue: boolean): boolean {
+    const up = members()
+    if (booth?.manual ? up.length < hosts.length : 2 * up.length <= hosts.length) return true
+    const idsOf = (some: readonly Member[]) => setOf(some.map(one => one.machine.index))
+    const leaders = up.map(({ status }) => status.leader)
+    const addresses = booth?.conf.members.map(one => one.ip)
+    const owners = setOf(leaders.map(leader => (leader === null ? null : (addresses?.indexOf(leader) ?? -1))))
+    const able = idsOf(
+      up.filter(({ machine, status }) => machine.site && hasCluster(machine) && status.bid?.value !== 0),
+    )
+    const serving = idsOf(up.filter(({ status }) => status.committed))
+    const inUse = operator.granted() && !oracle.forgot('booth') && !booth?.manual && !up.some(mustKeep)
+    if (!overdue) return agreeOnOwner(owners) && isServed(inUse, able, serving)
+    oracle.tell(rec({ kind: 'TicketSettled', owners, inUse, able, serving }), () =>
+      up.map(({ machine, status }) => `${machine.name} names ${status.leader ?? 'nobody'}`).join(', '),
+    )
+    return true
+  }
+
+  function sample(): void {
+    for (const machine of hosts) {
+      const process = machine.processes.get('booth')
+      if (process && hasCluster(machine)) responsible.add(process)
+    }
+  }
+
+  return { hasConverged, sample }
+}

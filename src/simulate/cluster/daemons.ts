@@ -1,0 +1,243 @@
+import type { AnyMachine, NodeId } from '../../core/machine.ts'
+import type { Node } from '../../core/stack.ts'
+import type { BoothConf } from '../../formats/booth/booth-conf.ts'
+import { configureNode, machineConfigs } from '../../runtime/control/configure.ts'
+import type { Daemon, DaemonOptions } from '../../runtime/daemon/daemon.ts'
+import type { System } from '../../runtime/daemon/system.ts'
+import { together } from '../../runtime/groups/listeners.ts'
+import type { Clock } from '../../runtime/host/clock.ts'
+import { PortError } from '../../runtime/host/host.ts'
+import { StoreError } from '../../runtime/host/store.ts'
+import { startLive } from '../../runtime/node/live.ts'
+import { clusterOf } from '../../runtime/resources/cluster.ts'
+import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
+import { ticketNode } from '../../runtime/tickets/configure.ts'
+import { startMember } from '../../runtime/tickets/member.ts'
+import { nodeCib } from '../../runtime/tickets/node-cib.ts'
+import type { RunHandler } from '../../runtime/tickets/ticket.ts'
+import { controllerMachines, wholeMachines } from '../../specs/stacks.ts'
+import { agentsOf } from './agents.ts'
+import { type Connections, createConnections } from './connections.ts'
+import { simulatedReplication } from './replication.ts'
+import { parentConfigOf, startSimulatedSatellite, withSatellites } from './satellites.ts'
+import type { Unit } from './schedule.ts'
+import { bothSupplies, memberResource, type Setup } from './setup.ts'
+import { systemOf } from './system.ts'
+import {
+  endProcess,
+  faultOn,
+  folders,
+  type Machine,
+  type Process,
+  type Site,
+  setInstance,
+  setPower,
+  violate,
+  type World,
+} from './world.ts'
+
+/** The machines and monitors of the spec by name. */
+export type Spec = (name: string) => AnyMachine
+type Start = (process: Process) => Promise<Daemon>
+
+const restartDelay = 5000
+
+/** The nodes refuse their configuration. */
+export class ConfigurationError extends Error {}
+
+/** Returns what boots the machines and starts the daemons that no fault keeps down, as firmware and systemd would. */
+export function supervisor(world: World, spec: Spec): () => void {
+  const connections = createConnections(world)
+  const units = world.machines.flatMap(machine =>
+    machine.units.map(unit => ({
+      machine,
+      unit,
+      start: unit === 'node' ? ringNode(world, spec, machine, connections) : boothMember(world, spec, machine),
+    })),
+  )
+  const satellite: Start = process => {
+    inherit(process.machine)
+    return startSimulatedSatellite(world, spec, connections, process, optionsOf(world, process, new Map()))
+  }
+  for (const machine of world.satellites) units.push({ machine, unit: 'node', start: satellite })
+  if (world.setup.booth?.floating) runFloating(world, spec)
+  return () => {
+    connections.check()
+    // For its monitor to find. An action that is in progress reports first.
+    for (const one of world.setup.booth?.floating ? world.machines : [])
+      if (!one.processes.has('booth') && one.resources.get(memberResource)?.failed === false)
+        setInstance(world, one, memberResource, undefined)
+    const now = world.clock.now()
+    for (const { machine, unit, start } of units) {
+      if (!machine.on && now >= machine.notBefore.boot && !faultOn(world, machine, 'power-off')) {
+        if (machine.switchedOff.size === bothSupplies.length) machine.switchedOff.clear()
+        setPower(world, machine, true)
+      }
+      if (
+        machine.on &&
+        !machine.processes.has(unit) &&
+        now >= machine.notBefore[unit] &&
+        !keptDown(world, machine, unit)
+      )
+        void live(world, { machine, unit, alive: true, hangUps: new Set() }, start)
+    }
+  }
+}
+
+/** A floating member starts and ends with its resource. */
+function runFloating(world: World, spec: Spec): void {
+  const starts = new Map(world.sites.flatMap(site => site.machines).map(one => [one, boothMember(world, spec, one)]))
+  world.observers.push({
+    role: (machine, resource, promoted, active) => {
+      if (resource !== memberResource || promoted) return
+      if (!active) endProcess(world, machine.processes.get('booth'))
+      else void live(world, { machine, unit: 'booth', alive: true, hangUps: new Set() }, starts.get(machine) as Start)
+    },
+  })
+}
+
+export function keptDown({ faults }: World, { name }: Machine, unit: Unit): boolean {
+  return [...faults].some(
+    one => one.on.includes(name) && (one.kind === 'power-off' || (one.unit === unit && one.kind !== 'sigstop')),
+  )
+}
+
+async function live(world: World, process: Process, start: Start): Promise<void> {
+  const { machine, unit } = process
+  machine.processes.set(unit, process)
+  for (const one of world.observers) one.started?.(process)
+  let error: Error | undefined
+  try {
+    process.daemon = await start(process)
+    process.exit = await process.daemon.ended
+    error = process.host?.halted()
+  } catch (thrown) {
+    error = thrown as Error
+  }
+  if (!process.alive) return
+  world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
+  // The operator follows the advice in the refusal. A ring node has to manage unaided.
+  if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)
+  else if (error && !(error instanceof PortError) && !error.message.startsWith('--floating cannot read'))
+    violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
+  if (error) machine.notBefore[unit] = world.clock.now() + restartDelay
+  endProcess(world, process)
+}
+
+function optionsOf(
+  world: World,
+  process: Process,
+  peers: ReadonlyMap<NodeId, Machine>,
+): DaemonOptions & { readonly system: System } {
+  const { machine, unit } = process
+  return {
+    ...{ folder: folders[unit], seed: machine.r.next(), system: systemOf(world, process, peers) },
+    log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
+    observer: host => {
+      process.host = host
+      return together(world.observers.map(one => ({ hears: kind => one.hears?.(process, kind) })))
+    },
+  }
+}
+
+function ringNode(world: World, spec: Spec, machine: Machine, connections: Connections): Start {
+  const { conf, cib, machines } = machine.site as Site
+  const members = machines.map(({ nodeid, name }) => ({ id: nodeid, name }))
+  const { cluster, diagnostics } = clusterOf(cib, 'CIB', members)
+  if (!cluster) throw new ConfigurationError(diagnostics.map(one => one.message).join('; '))
+  const isParent = world.satellites.length > 0 && machine.site === world.sites[0]
+  const stack = isParent
+    ? { name: 'CorosyncWhole', machines: wholeMachines.map(spec) }
+    : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
+  const node = accepted(
+    configureNode(stack, machine.nodeid, {
+      ...(isParent && { Parent: parentConfigOf(world) }),
+      ...machineConfigs(conf),
+      // Small enough for these CIBs to meet them. A stuck agent must not hold up what a ticket waits for.
+      ControllerWords: { largestPart: 2000 },
+      Controller: { initial: cluster, reloads: true, ...(!world.setup.booth && { window: 3 }) },
+      Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
+    }),
+  )
+  const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
+  return process => {
+    const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
+    inherit(machine)
+    const agents = agentsOf(world, process, options.system.clock)
+    const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
+    const { port } = conf.totem
+    return startLive({ ...options, system, agents, node, addresses, members, port, blockUnlisted: true })
+  }
+}
+
+function inherit(machine: Machine): void {
+  forgetUnrecorded(machine)
+  // A real daemon finds them in its folder `in-flight`.
+  for (const orphan of machine.agents) orphan.kill()
+}
+
+/** A daemon answers only for those resources of the last one whose record has reached the disk. */
+function forgetUnrecorded({ disk, definitions }: Machine): void {
+  const file = `${folders.node}/active-resources.json`
+  let names: unknown[] = []
+  try {
+    names = (JSON.parse(disk.read(file)) as { probe: { name: string } }[]).map(one => one.probe.name)
+  } catch {
+    // Lost or torn.
+  }
+  for (const resource of definitions.keys()) if (!names.includes(resource)) definitions.delete(resource)
+}
+
+function boothMember(world: World, spec: Spec, machine: Machine): Start {
+  const conf = world.setup.booth?.conf as BoothConf
+  const { floating: floats, tls, replicated } = world.setup.booth as NonNullable<Setup['booth']>
+  const floating = floats && machine.site !== undefined
+  const machines = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
+  const listed = machine.site?.machines[0] ?? machine
+  const peers = new Map(conf.members.map(({ id }, i) => [id as NodeId, machines[i] as Machine]))
+  const addresses = new Map(conf.members.map(({ id, ip }) => [id as NodeId, ip as string]))
+  const self = conf.members[machines.indexOf(listed)]?.id as NodeId
+  const nodes = new Map(
+    conf.tickets.map(one => [
+      one.name,
+      accepted(
+        ticketNode(spec, conf, one, self, {
+          keeps: 'Registry',
+          reports: Boolean(machine.site),
+          watches: Boolean(machine.site),
+          floating,
+        }),
+      ),
+    ]),
+  )
+  const { fractions, maxtimeskew } = conf
+  const sites = new Map([...addresses].filter(([id]) => peers.get(id)?.site))
+  return process => {
+    const options = optionsOf(world, process, peers)
+    return startMember({
+      ...{ ...options, self, addresses, nodes, fractions, maxtimeskew, members: new Set(peers.keys()) },
+      ...{ port: 9929, patience: 3000, registry: true, isSite: Boolean(machine.site) },
+      ...{ floating, handler: handlerOf(world, listed, options.system.clock) },
+      ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
+      ...(replicated &&
+        machine.site && { services: [simulatedReplication(spec('ConfigReplica'), machine, self, sites)] }),
+      ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
+    })
+  }
+}
+
+function handlerOf(world: World, machine: Machine, clock: Clock): RunHandler {
+  return ({ signal }) =>
+    new Promise(resolve => {
+      signal.addEventListener('abort', () => resolve('killed'))
+      if (!faultOn(world, machine, 'handler-hangs'))
+        clock.after(machine.r.between(5, 500), () =>
+          resolve(faultOn(world, machine, 'handler-fails') && 'exited with 1'),
+        )
+    })
+}
+
+function accepted(made: { readonly node: Node } | { readonly refused: readonly string[] }): Node {
+  if ('refused' in made) throw new ConfigurationError(made.refused.join('; '))
+  return made.node
+}

@@ -1,0 +1,73 @@
+import type { Random } from '../../core/random.ts'
+import { type Tag, tag } from '../../formats/cib/print-xml.ts'
+import { pairs } from './cib.ts'
+import { bothSupplies, type PowerSwitch, type SiteSetup } from './setup.ts'
+
+export interface DrawnFencing {
+  readonly devices: readonly Tag[]
+  readonly levels: readonly Tag[]
+  readonly constraints: readonly Tag[]
+  readonly switches: SiteSetup['switches']
+  readonly summary: string
+}
+
+/** Fence devices that can fence each of these nodes if they are chosen rightly, among some that must not be used. */
+export function drawFencing(r: Random, names: readonly string[], ring: readonly string[]): DrawnFencing {
+  const switches = new Map<string, PowerSwitch>()
+  const devices: Tag[] = []
+  const levels: Tag[] = []
+  const plugged = (some: readonly string[]): Map<string, string> => new Map(some.map(name => [name, name]))
+  const listed = { pcmk_host_list: names.join(' ') }
+
+  function add(id: string, parameters: Tag['attributes'], wiring: Partial<PowerSwitch> = {}, meta: Tag[] = []): void {
+    const wired = { plugs: plugged(names), supplies: bothSupplies, lists: true, ...wiring }
+    switches.set(id, wired)
+    const type = wired.lists ? 'fence_simulated' : 'fence_simulated_status'
+    const told = pairs('instance_attributes', id, { ip: id, ...parameters })
+    devices.push(tag('primitive', { id, class: 'stonith', type }, [told, ...meta]))
+  }
+  function level(index: number, devices: string): void {
+    for (const target of names) levels.push(tag('fencing-level', { id: `${target}-${index}`, target, index, devices }))
+  }
+
+  if (r.chance(0.15))
+    add('disabled', listed, { supplies: [] }, [pairs('meta_attributes', 'disabled', { 'target-role': 'Stopped' })])
+  if (r.chance(0.2)) {
+    // It has no host list, and switches this node whichever it is asked for. Its parameters or only `list` reveal that.
+    const port = r.pick(names)
+    add('fixed-port', port === names[0] ? { port } : {}, { plugs: plugged([port]) })
+  }
+  r.pick<() => void>([
+    () => add('host-list', { pcmk_host_list: names.map(name => r.pick([name, name.toUpperCase()])).join(',') }),
+    () => add('list-action', { pcmk_delay_max: r.pick(['0', '2s']) }),
+    () => add('unfencing', listed, {}, [pairs('meta_attributes', 'unfencing', { provides: 'unfencing' })]),
+    () => add('status-action', {}, { lists: false }),
+    () => add('no-host-check', { pcmk_host_check: 'none', pcmk_host_list: 'other' }),
+    () => {
+      const plugs = new Map(names.map((name, i) => [String(i + 1), name]))
+      add('host-map', { pcmk_host_map: [...plugs].map(([plug, name]) => `${name}:${plug}`).join(';') }, { plugs })
+    },
+    () => {
+      for (const name of names) add(`ipmi-${name}`, { pcmk_host_list: name, port: name }, { plugs: plugged([name]) })
+    },
+    () => {
+      add('level-1-broken', { ...listed, pcmk_reboot_retries: 1, pcmk_off_retries: 1 }, { plugs: new Map() })
+      add('level-2', listed)
+      level(1, 'level-1-broken')
+      level(2, 'level-2')
+    },
+    () => {
+      for (const supply of bothSupplies) add(`pdu-${supply}`, listed, { supplies: [supply] })
+      level(1, 'pdu-left,pdu-right')
+    },
+  ])()
+  const constraints: Tag[] = []
+  if (ring.length > 2 && !switches.has('unfencing') && r.chance(levels.length > 0 ? 0.7 : 0.3))
+    for (const [rsc, wired] of switches) {
+      const node = r.pick(ring)
+      switches.set(rsc, { ...wired, notFrom: node })
+      if (r.chance(0.5)) constraints.push(tag('rsc_location', { id: `${rsc}-ban`, rsc, node, score: '-INFINITY' }))
+    }
+  const summary = [...switches].map(([id, { notFrom }]) => (notFrom ? `${id} (not from ${notFrom})` : id)).join(', ')
+  return { devices, levels, constraints, switches, summary }
+}

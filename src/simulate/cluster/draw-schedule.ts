@@ -1,0 +1,221 @@
+import type { Random } from '../../core/random.ts'
+import { type CibFacts, edits } from './cib.ts'
+import { drawDrains, drawSiteFaults } from './draw-site-faults.ts'
+import { type Fault, isDaemonFault, type Kind, kinds, type Trigger, triggers } from './schedule.ts'
+import { arbitrator, namesIn, replica, type Setup, satelliteName } from './setup.ts'
+
+/** Kinds that matter to each other. A swarm is most of one of these, and a random subset of all kinds. */
+const mixes: readonly (readonly Kind[])[] = [
+  ['replace', 'replace', 'partition', 'power-off'],
+  ['replace', 'standby', 'power-off', 'state-lost', 'state-stale'],
+  ['maintenance', 'sigterm', 'sigterm', 'kill', 'standby'],
+  ['partition', 'sigterm', 'kill'],
+  ['kill', 'fencing-fails', 'fencing-slow', 'partition', 'sigstop'],
+  ['replace', 'agent-fails', 'agent-slow', 'agent-hangs', 'sigterm', 'cleanup'],
+]
+const ticketMixes: readonly (readonly Kind[])[] = [
+  ['sigterm', 'revoke'],
+  ['power-off', 'revoke', 'kill', 'sigstop'],
+  ['one-way-cut', 'partition', 'state-lost', 'kill', 'grant'],
+  ['partition', 'agent-hangs', 'replace', 'resource-dies'],
+]
+const actions = ['probe', 'probe', 'start', 'start', 'stop', 'stop', 'stop', 'monitor', 'notify', 'promote', 'demote']
+
+/** What the faults of one seed are drawn from. */
+interface Targets {
+  /** The machines of each site, and of the one that is hit. */
+  readonly sites: readonly (readonly string[])[]
+  readonly names: readonly string[]
+  readonly facts: CibFacts
+  /** Half of the faults hit this machine, so that they add up. */
+  readonly victim: string
+}
+
+/** Swarm testing: each seed uses a few kinds often, which reaches states that a mix of all kinds hardly does. */
+export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[], duration: number): Fault[] {
+  const sites = setup.sites.map(namesIn)
+  const targets = sites.map(
+    (names, i): Targets => ({ sites, names, facts: facts[i] as CibFacts, victim: r.pick(names) }),
+  )
+  const main = targets[0] as Targets
+  const share = r.pick([0, 0, 0.1, 0.4])
+  const mix = r.pick(setup.booth ? ticketMixes : mixes).filter((_, i) => i === 0 || r.chance(0.7))
+  const swarm = [...mix, ...kinds.filter(() => r.chance(share))]
+  const on = main.names.slice(0, 1)
+  const faults = main.facts.tickets.map((subject): Fault => ({ at: 3000, kind: 'grant', on, subject, ms: 0 }))
+  faults.push(...drawBackground(r, main, duration))
+  // Bursts hit the recovery from the fault before; long gaps let it complete.
+  const calm = r.pick([12_000, 25_000, 50_000])
+  const gap = (): number => r.between(0, r.pick([20, 1000, 5000, calm, calm]))
+  const triggered = r.pick([0, 0.2, 0.5])
+  for (let at = r.between(r.pick([0, 8000, 8000]), 15_000); at < duration; at += gap()) {
+    const drawn = drawFault(r, at, r.pick(swarm), r.chance(0.6) ? main : r.pick(targets))
+    const when = r.chance(triggered) && { when: r.pick(Object.keys(triggers) as Trigger[]) }
+    faults.push(...drawn.map(one => ({ ...one, ...when })))
+  }
+  for (const fault of [...faults])
+    faults.push(...drawCompanions(r, fault, targets.find(one => one.names.includes(fault.on[0] ?? '')) ?? main))
+  faults.push(...drawRegistry(r.fork(1), setup, duration))
+  faults.push(...drawSatellites(r.fork(2), setup, duration))
+  faults.push(...drawOnRemotes(r.fork(3), setup, main, duration))
+  faults.push(...drawSiteFaults(r.fork(4), setup, duration), ...drawDrains(r.fork(5), setup, duration))
+  return faults.filter(one => !changesCopy(setup, one)).sort((a, b) => a.at - b.at)
+}
+
+/** The checks of the operator's changes follow each site's own CIB, so replicated resources are changed only by `edit`. */
+function changesCopy({ booth }: Setup, { kind, subject }: Fault): boolean {
+  return (
+    booth?.replicated === true && ['replace', 'maintenance'].includes(kind) && ['shop', replica].includes(subject ?? '')
+  )
+}
+
+/** What happens to the resources of satellites. */
+function drawOnRemotes(r: Random, { satellites }: Setup, main: Targets, duration: number): Fault[] {
+  const names = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
+  const faults: Fault[] = []
+  for (let at = r.between(3000, 20_000); names.length > 0 && at < duration; at += r.between(0, 20_000)) {
+    const kind = r.pick(['agent-slow', 'agent-fails', 'agent-hangs', 'resource-dies', 'standby', 'kill'] as const)
+    const when = r.chance(0.3) && { when: r.pick(Object.keys(triggers) as Trigger[]) }
+    faults.push(...drawFault(r, at, kind, { ...main, names, victim: r.pick(names) }).map(one => ({ ...one, ...when })))
+  }
+  return faults
+}
+
+/** Faults of satellites themselves, and moves. */
+function drawSatellites(r: Random, { satellites, sites }: Setup, duration: number): Fault[] {
+  const faults: Fault[] = []
+  const parents = sites.slice(0, 1).flatMap(namesIn)
+  for (let at = r.between(3000, 20_000); satellites && at < duration; at += r.between(0, 20_000)) {
+    const kind = r.pick(['kill', 'sigterm', 'sigstop', 'power-off', 'partition', 'move-satellites'] as const)
+    const [ms, on] = [r.between(100, 25_000), [satelliteName(r.between(0, satellites.count - 1))]]
+    if (kind === 'move-satellites')
+      faults.push({ at, kind, ms, on: [r.pick(parents)], action: r.pick(['drain', 'rebalance']) })
+    else faults.push({ at, kind, ms, on, ...(kind !== 'power-off' && kind !== 'partition' && { unit: 'node' }) })
+  }
+  return faults
+}
+
+/** Commands and failures that move a ticket cleanly, for the other faults to interrupt. */
+function drawRegistry(r: Random, { booth, sites }: Setup, duration: number): Fault[] {
+  const members = sites.map(site => namesIn(site).slice(0, 1))
+  const bid = (at: number, on: readonly string[], amount: number): Fault => ({
+    ...{ at, kind: 'bid', on, subject: 'shop', amount, ms: 0 },
+    ...(r.chance(0.5) && { action: 'failback' }),
+  })
+  const faults = booth?.bids ? members.map((on, i) => bid(r.between(4000, 12_000), on, r.between(1, 3 - i))) : []
+  const possible: Kind[] = [
+    ...(booth?.bids ? (['bid', 'bid', 'release'] as const) : []),
+    ...(booth?.conf.tickets[0]?.handler.length ? (['handler-fails', 'handler-hangs'] as const) : []),
+  ]
+  for (let at = r.between(10_000, 30_000); at < duration && possible.length > 0; at += r.between(0, 30_000)) {
+    const [kind, on] = [r.pick(possible), r.pick(members)]
+    if (kind === 'bid') faults.push(bid(at, on, r.pick([0, 0, 1, 5])))
+    else if (kind === 'release') faults.push({ at, kind, on: r.pick([on, [arbitrator]]), subject: 'shop', ms: 0 })
+    else faults.push({ at, kind, on, ms: r.between(1000, 40_000) })
+  }
+  return faults
+}
+
+/** What tends to come along: maintenance is for restarting a daemon, a change gets corrected, and a site is cut off while it is busy. */
+function drawCompanions(r: Random, fault: Fault, { sites, names, facts }: Targets): Fault[] {
+  const { at, kind, on, ms = 0 } = fault
+  if (facts.primitives.size === 0 || r.chance(0.5)) return []
+  const subject = r.pick([...facts.primitives.keys()])
+  const change: Fault = { at, kind: 'replace', on: names.slice(0, 1), subject, action: 'reconfigure', ms: 0 }
+  if (kind === 'maintenance') {
+    const restart: Fault = { at: at + 500, kind: 'sigterm', unit: 'node', on, ms: r.between(500, ms) }
+    return r.chance(0.5) ? [restart] : [restart, { ...change, at: at + 1000, action: r.pick(edits) }]
+  }
+  if (kind === 'replace' && r.chance(0.4)) return [{ ...change, at: at + r.between(0, 1000) }]
+  if (kind === 'partition' && sites.length > 1) return [{ ...change, at: at + r.between(0, 5000) }]
+  return []
+}
+
+/** Conditions for the whole run. A slow step widens the window in which the other faults can hit it. */
+function drawBackground(r: Random, { sites, names, victim }: Targets, duration: number): Fault[] {
+  const throughout = { at: 6000, on: names, ms: duration + 10_000 }
+  const chances: readonly (readonly [number, Fault])[] = [
+    [sites.length > 1 ? 0.4 : 0.1, { ...throughout, kind: 'agent-slow', action: 'stop' }],
+    [0.2, { ...throughout, kind: 'agent-slow', action: 'probe', on: r.pick([names, [victim]]) }],
+    [0.3, { ...throughout, kind: 'agent-slow', action: r.pick(actions) }],
+    [0.15, { ...throughout, kind: 'fencing-slow' }],
+    [0.08, { at: 0, on: names, kind: 'agent-fails', action: 'notify' }],
+  ]
+  return chances.flatMap(([chance, fault]) => (r.chance(chance) ? [fault] : []))
+}
+
+function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, victim }: Targets): Fault[] {
+  const members = [...sites.map(one => one[0] as string), arbitrator]
+  const ofBooth = sites.length > 1 && r.chance(0.65)
+  // A ticket fails over only after half a minute.
+  const span = (): number =>
+    ofBooth && r.chance(0.4) ? r.between(30_000, 60_000) : r.between(100, r.pick([2000, 10_000, 30_000, 60_000]))
+  const lasting = (): Pick<Fault, 'ms'> => (r.chance(0.25) ? {} : { ms: span() })
+  const node = r.pick([victim, r.pick(names)])
+  const machine = ofBooth ? r.pick([names[0] as string, r.pick(members)]) : node
+  const one = { at, kind, on: [machine], ms: span() }
+  const inSite = { ...one, on: [node] }
+  const oneOrAll = { ...one, on: r.pick([names, [node]]) }
+  const unit = isDaemonFault(one) && { unit: ofBooth ? ('booth' as const) : ('node' as const) }
+  const resources = [...facts.primitives].filter(([, { monitored }]) => monitored || kind !== 'resource-dies')
+  const withResource = (fault: Fault): Fault[] =>
+    resources.length > 0 ? [{ ...fault, subject: r.pick(resources)[0] }] : []
+  switch (kind) {
+    case 'kill':
+    case 'sigterm':
+    case 'power-off':
+      return (!ofBooth && r.chance(0.25) ? names : [machine]).map(name => ({
+        at,
+        kind,
+        on: [name],
+        ...unit,
+        ...lasting(),
+      }))
+    case 'state-stale':
+      // The assumptions allow a booth member to lose its state, but not to get an old one back.
+      return [{ ...inSite, unit: 'node', amount: r.between(1, 40) }]
+    case 'clock-step':
+      return [{ ...one, amount: r.pick([-1, 1]) * r.pick([2, 30, 3600]) }]
+    case 'partition':
+      if (ofBooth) return [{ ...one, on: sites.find(site => site.includes(machine)) ?? [machine] }]
+      return [{ ...one, on: names.filter(name => name === machine || (names.length > 3 && r.chance(0.3))) }]
+    case 'one-way-cut': {
+      const others = (ofBooth ? members : names).filter(name => name !== machine)
+      return others.length > 0 ? [{ ...one, on: [machine, r.pick(others)] }] : []
+    }
+    case 'packet-loss':
+      return [{ ...one, amount: r.pick([2, 10, 40]) }]
+    case 'agent-fails':
+    case 'agent-slow':
+    case 'agent-hangs': {
+      const fault = { ...oneOrAll, action: r.pick(actions), ms: r.pick([span(), 45_000]) }
+      return r.chance(0.5) ? [fault] : withResource(fault)
+    }
+    case 'fencing-fails':
+    case 'fencing-slow':
+      return [r.chance(0.5) ? { ...one, on: names } : { at, kind, on: [node] }]
+    case 'resource-dies':
+      return withResource({ ...oneOrAll, ms: 0 })
+    case 'replace':
+      return withResource({ ...(names.length === 2 ? oneOrAll : inSite), ms: 0, action: r.pick(edits) })
+    case 'cleanup':
+      return withResource({ ...inSite, ms: 0 })
+    case 'confirm-fenced':
+      return [{ ...one, on: names, ms: 0 }]
+    case 'standby':
+      return [r.chance(0.5) ? inSite : { at, kind, on: [node] }]
+    case 'maintenance': {
+      const fault = { ...inSite, ms: r.between(1000, 40_000), action: r.pick(['cluster', 'node', 'resource']) }
+      return fault.action === 'resource' ? withResource(fault) : [fault]
+    }
+    case 'grant':
+    case 'revoke': {
+      if (facts.tickets.length === 0) return []
+      const command = { at, kind, on: names.slice(0, 1), subject: r.pick(facts.tickets), ms: 0 }
+      const grant: Fault = { ...command, kind: 'grant', on: r.pick(sites).slice(0, 1) }
+      return kind === 'grant' ? [grant] : [command, { ...grant, at: at + span() }]
+    }
+    default:
+      return [{ ...one, ...unit }]
+  }
+}

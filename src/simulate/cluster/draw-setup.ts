@@ -1,0 +1,243 @@
+import type { Random } from '../../core/random.ts'
+import { readBoothConf } from '../../formats/booth/booth-conf.ts'
+import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
+import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf.ts'
+import { pairs } from './cib.ts'
+import { drawFencing } from './draw-fencing.ts'
+import {
+  firstSatellite,
+  memberResource,
+  replica,
+  type SatellitesSetup,
+  type Setup,
+  type SiteSetup,
+  satelliteName,
+} from './setup.ts'
+
+type Dependents = NonNullable<Setup['booth']>['dependents']
+
+/** A floating member needs a lease that outlasts its move. */
+const boothConf = (floating: boolean, handler: boolean, manual: boolean): string => `site = 10.0.1.1
+site = 10.0.2.1
+arbitrator = 10.0.3.1
+ticket = shop
+  expire = ${floating ? 20 : 10}
+  renewal-freq = 5
+  timeout = 1
+  retries = 3
+  acquire-after = 20
+${handler ? 'before-acquire-handler = simulated' : ''}
+${manual ? 'mode = manual' : ''}
+`
+
+/** A random topology with random CIBs. */
+export function drawSetup(r: Random): Setup {
+  const geo = r.chance(0.3)
+  const lossPolicy = r.pick(['stop', 'stop', 'fence'])
+  const dependents: Dependents = new Map(
+    geo || r.chance(0.15) ? [['shop', r.chance(0.8) ? 'Started' : 'Promoted']] : [],
+  )
+  const registry = r.fork(1)
+  const has = (share: number): boolean => geo && registry.chance(share)
+  const [floating, secure, bidding, checking, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
+  const [manual, replicated] = [has(0.12), has(0.2)]
+  const [tls, bids, handler] = [secure || replicated, bidding && !manual, checking && !manual]
+  const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
+  const satellites = geo ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
+  const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
+  const sites = sizes.map((size, i) => {
+    const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
+    return drawSite(
+      r,
+      names,
+      drawConf(r, names, i + 1, geo),
+      { geo, dependents, lossPolicy, floating, unowned, ...(replicated && { shared: r.fork(7) }) },
+      remotes,
+    )
+  })
+  const conf = geo ? readBoothConf(boothConf(floating, handler, manual), 'booth.conf').conf : undefined
+  const features = Object.entries({ floating, tls, bids, handler, unowned, manual, replicated, satellites }).flatMap(
+    ([name, on]) => (on ? [name] : []),
+  )
+  const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
+  return {
+    sites,
+    summary,
+    ...(satellites && { satellites }),
+    ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated } }),
+  }
+}
+
+/** With limits small enough for so few to meet them. */
+function drawSatellites(r: Random, tickets: boolean): SatellitesSetup | undefined {
+  if (!r.chance(0.15)) return undefined
+  const limits = { window: 2, retries: 2, ...r.pick([{}, { history: 12, mark: 3 }]) }
+  const drawn = { count: r.between(2, 6), groupSize: 3, speakEvery: r.pick([300, 2000]), preferring: r.chance(0.5) }
+  return { ...drawn, limits, remotes: tickets ? 0 : r.pick([0, 1, 2, 2]) }
+}
+
+/** What is banned from the satellites is recovered during their grace period. */
+function drawBans(r: Random, ids: readonly string[], remotes: readonly string[]): Tag[] {
+  return ids
+    .filter(() => r.chance(0.5))
+    .flatMap(rsc =>
+      remotes.map(node => tag('rsc_location', { id: `ban-${rsc}-${node}`, rsc, node, score: '-INFINITY' })),
+    )
+}
+
+function drawConf(r: Random, names: readonly string[], site: number, geo: boolean): CorosyncConf {
+  const section = (name: string, ...lines: string[]): string => [`${name} {`, ...lines, '}\n'].join('\n')
+  const nodes = names.map((name, i) =>
+    section('node', `name: ${name}`, `nodeid: ${i + 1}`, `ring0_addr: 10.0.${site}.${i + 1}`),
+  )
+  // Most seeds let an idle token rest early: its rotations are the dearest part of a run.
+  const idling = r.chance(0.9) ? ['seqno_unchanged_const: 3', 'merge: 1000'] : []
+  const token = [`token: ${geo ? 1500 : r.pick([1000, 3000, 3000])}`, 'token_coefficient: 0']
+  const pair = names.length === 2 && r.chance(0.9) ? ['two_node: 1', `wait_for_all: ${r.between(0, 1)}`] : []
+  const text =
+    section('totem', 'version: 2', 'transport: udpu', ...token, ...idling) +
+    section('nodelist', ...nodes) +
+    section('quorum', 'provider: corosync_votequorum', ...pair)
+  return readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
+}
+
+interface Ticketing {
+  readonly geo: boolean
+  readonly dependents: Dependents
+  readonly lossPolicy: string
+  readonly floating: boolean
+  readonly unowned: boolean
+  /** With replication, both sites draw the resources of the ticket from this, so that they begin with equal copies. */
+  readonly shared?: Random
+}
+
+function drawSite(
+  r: Random,
+  ring: readonly string[],
+  conf: CorosyncConf,
+  ticketing: Ticketing,
+  remotes: readonly string[],
+): SiteSetup & { readonly summary: string } {
+  const names = [...ring, ...remotes]
+  const idOf = (i: number) =>
+    i < ring.length ? { id: i + 1 } : { id: firstSatellite + i - ring.length, type: 'remote' }
+  const fencing = drawFencing(r, names, ring)
+  const transientScores = r.chance(0.6) && remotes.length === 0
+  const drawn = drawResources(r, names.length, ticketing, transientScores)
+  const isDependent = (one: Tag): boolean => String(one.attributes.id).startsWith('shop')
+  const copy = ticketing.shared && drawResources(ticketing.shared.fork(0), 3, ticketing, false).filter(isDependent)
+  const resources = copy ? [...drawn.filter(one => !isDependent(one)), ...copy] : drawn
+  const ids = resources.map(one => String(one.attributes.id))
+  const best = r.pick([1, 9])
+  const scores = (name: string): Tag =>
+    pairs('instance_attributes', name, {
+      ...(!transientScores && { 'master-db': r.between(1, best) }),
+      'master-shop': r.between(1, best),
+    })
+  const options = {
+    'stonith-action': r.pick(['reboot', 'reboot', 'off']),
+    'stonith-timeout': '20s',
+    'no-quorum-policy': ticketing.geo ? 'stop' : r.pick(['stop', 'stop', 'freeze', 'demote', 'suicide']),
+    'start-failure-is-fatal': String(r.chance(0.8)),
+  }
+  const defaults = { 'resource-stickiness': r.pick([0, 100]), 'migration-threshold': r.pick([1, 3, 5]) }
+  const configuration = [
+    tag('crm_config', {}, [pairs('cluster_property_set', 'options', options)]),
+    tag(
+      'nodes',
+      {},
+      names.map((uname, i) => tag('node', { ...idOf(i), uname }, [scores(uname)])),
+    ),
+    tag('resources', {}, [...fencing.devices, ...resources, ...ofRegistry(ticketing)]),
+    tag('constraints', {}, [
+      ...fencing.constraints,
+      ...drawConstraints(r, names, ids, ticketing),
+      ...drawBans(r.fork(9), ids, remotes),
+    ]),
+    tag('fencing-topology', {}, fencing.levels),
+    tag('rsc_defaults', {}, [pairs('meta_attributes', 'resources', defaults)]),
+    tag('op_defaults', {}, [pairs('meta_attributes', 'operations', { timeout: r.pick(['10s', '20s', '60s']) })]),
+  ]
+  const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
+  const nodes = `${names.join(' ')}${conf.quorum.twoNode ? ' (two_node)' : ''}`
+  return {
+    switches: fencing.switches,
+    conf,
+    cib,
+    summary: `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`,
+  }
+}
+
+function ofRegistry({ floating, unowned }: Ticketing): Tag[] {
+  return [...(floating ? [memberResource] : []), ...(unowned ? [replica] : [])].map(id =>
+    tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
+      tag('operations', {}, [tag('op', { id: `${id}-0`, name: 'monitor', interval: 5 })]),
+    ]),
+  )
+}
+
+function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, transientScores: boolean): Tag[] {
+  const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
+    const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
+    return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
+      ...(id === 'db' && transientScores ? [pairs('instance_attributes', id, { sets_score: 'true' })] : []),
+      ...(roles.length === 1 && r.chance(0.4)
+        ? [pairs('meta_attributes', `${id}-live`, { 'allow-migrate': 'true' })]
+        : []),
+      tag('operations', {}, [
+        ...monitors,
+        tag('op', {
+          id: `${id}-stop`,
+          name: 'stop',
+          interval: 0,
+          timeout: r.pick(geo ? [10, 20, 60, 60] : [10, 20, 20, 200]),
+        }),
+      ]),
+    ])
+  }
+  const clone = (id: string, promotable: boolean): Tag =>
+    tag('clone', { id: `${id}-clone` }, [
+      pairs('meta_attributes', id, {
+        ...{ promotable: String(promotable), notify: String(r.chance(0.5)), interleave: String(r.chance(0.5)) },
+        'clone-max': r.chance(0.7) ? size : r.between(1, size),
+      }),
+      primitive(id, promotable ? ['Promoted', 'Unpromoted'] : undefined),
+    ])
+  const menu = [
+    primitive('mail'),
+    tag('group', { id: 'site' }, [primitive('address'), primitive('web')]),
+    clone('worker', false),
+    clone('db', true),
+  ]
+  const chosen = [
+    ...menu.filter(() => r.chance(geo ? 0.2 : 0.4)),
+    ...[...dependents].map(([id, role]) => (role === 'Promoted' ? clone(id, true) : primitive(id))),
+  ]
+  return chosen.length > 0 ? chosen : [r.pick(menu)]
+}
+
+function drawConstraints(r: Random, names: readonly string[], ids: readonly string[], ticketing: Ticketing): Tag[] {
+  const all: Tag[] = []
+  const add = (name: string, attributes: Tag['attributes']): void =>
+    void all.push(tag(name, { id: `constraint-${all.length}`, ...attributes }))
+  const free = ids.filter(id => !id.startsWith('shop'))
+  for (const rsc of ids) if (r.chance(0.4)) add('rsc_location', { rsc, node: r.pick(names), score: r.pick([50, 500]) })
+  for (const [i, rsc] of free.entries()) {
+    const first = free[i + 1]
+    if (first === undefined) break
+    const promoted = first === 'db-clone' && !rsc.endsWith('clone')
+    const drawn = r.pick(['INFINITY', 'INFINITY', '-INFINITY', '50'])
+    // With two clones that exclude each other, crm_simulate too can move instances in every transition.
+    const score = drawn === '-INFINITY' && [rsc, first].every(id => id.endsWith('clone')) ? '50' : drawn
+    if (r.chance(0.5))
+      add('rsc_colocation', { rsc, 'with-rsc': first, score, ...(promoted && { 'with-rsc-role': 'Promoted' }) })
+    const order = { first, then: rsc, 'first-action': promoted ? 'promote' : 'start', 'then-action': 'start' }
+    if (r.chance(0.5)) add('rsc_order', order)
+  }
+  for (const [id, role] of ticketing.dependents) {
+    const subject = role === 'Promoted' ? { rsc: `${id}-clone`, 'rsc-role': role } : { rsc: id }
+    add('rsc_ticket', { id: `needs-${id}`, ...subject, ticket: 'shop', 'loss-policy': ticketing.lossPolicy })
+  }
+  if (ticketing.unowned) add('rsc_ticket', { id: `needs-${replica}`, rsc: replica, ticket: 'not.shop' })
+  return all
+}

@@ -1,0 +1,93 @@
+import type { Random } from '../../core/random.ts'
+import type { Fault } from './schedule.ts'
+import { arbitrator, namesIn, type Setup } from './setup.ts'
+
+// Sequences of commands and faults that independent draws hardly ever produce. The other faults of a seed interrupt them.
+
+/** `here` is the site that gets the first grant, most of the time. */
+interface Sites {
+  readonly here: readonly string[]
+  readonly there: readonly string[]
+}
+type Sequence = (r: Random, at: number, sites: Sites) => Fault[]
+
+const member = (names: readonly string[]): readonly string[] => names.slice(0, 1)
+const lasting = (r: Random): Pick<Fault, 'ms'> => (r.chance(0.5) ? {} : { ms: r.between(20_000, 70_000) })
+
+/** Maintenance mode, then the nodes are shut down, and then the member. */
+const upgrade: Sequence = (r, at, { here }) => {
+  const ms = r.between(35_000, 70_000)
+  const scope = r.pick([{ action: 'cluster' }, { action: 'node' }])
+  return [
+    { at, kind: 'maintenance', on: [r.pick(here)], ms: ms + 15_000, ...scope },
+    ...here.map((name): Fault => ({ at: at + r.between(500, 2000), kind: 'sigterm', unit: 'node', on: [name], ms })),
+    { at: at + r.between(1000, 8000), kind: 'sigterm', unit: 'booth', on: member(here), ms },
+  ]
+}
+
+/** A site loses power, and boots without some or all of its cluster nodes. */
+const rebootWithoutNodes: Sequence = (r, at, { here }) => {
+  const down = r.chance(0.6) ? here : here.slice(r.between(0, 1))
+  return [
+    ...here.map((name): Fault => ({ at, kind: 'power-off', on: [name], ms: r.between(100, 6000) })),
+    ...(down.length > 0 ? [{ at: at + 1, kind: 'kill', unit: 'node', on: down, ...lasting(r) } as const] : []),
+  ]
+}
+
+const shutDownCluster: Sequence = (r, at, { here }) => [{ at, kind: 'sigterm', unit: 'node', on: here, ...lasting(r) }]
+
+/** A member is away during a revoke, a grant or both. The new owner then dies. */
+const missedCommands: Sequence = (r, at, { here, there }) => {
+  const away = r.pick([member(there), [arbitrator]])
+  const owner = member(r.pick([here, here, there]))
+  const [revoke, grant] = [at + 500, at + r.between(5000, 60_000)]
+  const absence = { at: r.pick([at, at, grant - 500]), on: away, ms: r.between(3000, 30_000) }
+  return [
+    r.chance(0.6) ? { ...absence, kind: 'kill', unit: 'booth' } : { ...absence, kind: 'partition' },
+    { at: revoke, kind: 'revoke', on: member(here), subject: 'shop', ms: 0 },
+    { at: grant, kind: 'grant', on: owner, subject: 'shop', ms: 0 },
+    ...(r.chance(0.6) ? [{ at: grant + r.between(1000, 15_000), kind: 'power-off', on: owner } as const] : []),
+  ]
+}
+
+/** The resource of the ticket is changed or restarted, and its site may die meanwhile. */
+const changeCopy: Sequence = (r, at, { here }) => {
+  const on = [r.pick(here)]
+  const dies = (name: string): Fault => ({
+    at: at + r.between(3000, 8000),
+    kind: 'power-off',
+    on: [name],
+    ...lasting(r),
+  })
+  return [
+    { at: at - 1, kind: 'agent-slow', action: 'stop', subject: 'shop', on: here, ms: 10_000 },
+    { at, kind: r.pick(['restart', 'restart', 'edit']), on, subject: 'shop', ms: 0 },
+    ...(r.chance(0.6) ? here.map(dies) : []),
+  ]
+}
+
+export function drawSiteFaults(r: Random, { booth, sites }: Setup, duration: number): Fault[] {
+  if (!booth) return []
+  const [first = [], second = []] = sites.map(namesIn)
+  const draw = (sequence: Sequence): Fault[] =>
+    sequence(
+      r,
+      r.between(10_000, Math.max(10_000, duration - 10_000)),
+      r.chance(0.8) ? { here: first, there: second } : { here: second, there: first },
+    )
+  const outages = r.chance(0.5) ? draw(r.pick([upgrade, rebootWithoutNodes, shutDownCluster, missedCommands])) : []
+  return [...outages, ...(booth.replicated ? draw(changeCopy) : [])]
+}
+
+/** All parents but one are drained, and that one fails. */
+export function drawDrains(r: Random, { satellites, sites }: Setup, duration: number): Fault[] {
+  const parents = sites.slice(0, 1).flatMap(namesIn)
+  if (!satellites || parents.length < 2 || r.chance(0.5)) return []
+  const [at, last] = [r.between(5000, Math.max(5000, duration - 10_000)), r.pick(parents)]
+  const drain = (name: string): Fault => ({ at, kind: 'move-satellites', action: 'drain', on: [name] })
+  const kind = r.pick(['kill', 'sigterm', 'power-off'] as const)
+  return [
+    ...parents.filter(name => name !== last).map(drain),
+    { at: at + r.between(0, 5000), kind, on: [last], ...(kind !== 'power-off' && { unit: 'node' }) },
+  ]
+}

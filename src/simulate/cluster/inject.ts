@@ -1,0 +1,103 @@
+import { rec } from '../../core/value.ts'
+import type { Operator } from './operator.ts'
+import { type Fault, faultText, triggers } from './schedule.ts'
+import { whenRunning } from './system.ts'
+import {
+  endProcess,
+  folders,
+  type Machine,
+  memberOf,
+  type Process,
+  setInstance,
+  setPower,
+  type World,
+} from './world.ts'
+
+/** A fault whose trigger does not come within this time begins without it. */
+const longestWait = 15_000
+
+/** Calls `begin` for each fault when it is due. */
+export function whenDue({ clock, observers }: World, faults: readonly Fault[], begin: (fault: Fault) => void): void {
+  const armed = new Set<Fault>()
+  for (const fault of faults) {
+    clock.at(fault.at, () => armed.add(fault))
+    clock.at(fault.at + (fault.when ? longestWait : 0), () => armed.delete(fault) && begin(fault))
+  }
+  const fire = (kind: string): void => {
+    for (const fault of armed) if (fault.when === kind && armed.delete(fault)) clock.at(clock.now(), () => begin(fault))
+  }
+  observers.push({ hears: (_, kind) => (kind in triggers ? () => fire(kind) : undefined) })
+}
+
+/** Begins a fault, and returns what ends it. Many kinds need only be in `world.faults`: disks, clocks and agents look there. */
+export function inject(world: World, operator: Operator, fault: Fault): () => void {
+  world.log('schedule', faultText(fault))
+  world.faults.add(fault)
+  const ends = [...world.machines, ...world.satellites]
+    .filter(one => fault.on.includes(one.name))
+    .map(one => begin(world, operator, fault, one))
+  rewire(world)
+  return () => {
+    if (!world.faults.delete(fault)) return
+    if (fault.ms !== 0) world.log('schedule', `end of ${faultText(fault)}`)
+    rewire(world)
+    for (const end of ends) end?.()
+  }
+}
+
+function begin(world: World, operator: Operator, fault: Fault, machine: Machine): (() => void) | undefined {
+  const { kind, unit = 'node', subject = '', amount = 0 } = fault
+  const process = (unit === 'booth' ? memberOf(machine) : machine).processes.get(unit)
+  switch (kind) {
+    case 'power-off':
+      return void setPower(world, machine, false)
+    case 'kill':
+      return void endProcess(world, process)
+    case 'sigterm':
+      // A second signal means "exit at once", which `kill` covers.
+      if (!process || process.leaving) return undefined
+      process.leaving = true
+      return void whenRunning(process, () => process.daemon?.stop())
+    case 'sigstop':
+      if (!process || process.stopped) return undefined
+      process.stopped = []
+      return () => resume(world, process)
+    case 'state-lost':
+    case 'state-stale':
+    case 'state-torn':
+      endProcess(world, process)
+      if (kind === 'state-torn') machine.disk.tear(folders[unit])
+      else machine.disk.restore(folders[unit], kind === 'state-lost' ? -1 : world.clock.now() - 1000 * amount)
+      if (kind === 'state-lost') machine.sockets.delete(unit)
+      for (const one of world.observers) one.forgot?.(machine, unit)
+      return undefined
+    case 'move-satellites': {
+      const steering = rec(
+        fault.action === 'drain' ? { kind: 'DrainParent', parent: machine.nodeid } : { kind: 'Rebalance' },
+      )
+      const steer = (steering: object) => process?.host?.hear(rec({ kind: 'SteerSatellites', request: 0, steering }))
+      if (process) whenRunning(process, () => steer(steering))
+      return () => process && whenRunning(process, () => steer(rec({ kind: 'UndrainParent', parent: machine.nodeid })))
+    }
+    case 'resource-dies':
+      return void setInstance(world, machine, subject, undefined)
+    default:
+      return operator.command(fault, machine)
+  }
+}
+
+function resume({ clock }: World, process: Process): void {
+  for (const act of process.stopped ?? []) clock.at(clock.now(), () => whenRunning(process, act))
+  process.stopped = undefined
+}
+
+function rewire({ net, faults, machines }: World): void {
+  net.reach.heal()
+  for (const { kind, on } of faults)
+    for (const from of machines)
+      for (const to of machines) {
+        const parted = kind === 'partition' && on.includes(from.name) !== on.includes(to.name)
+        if (parted || (kind === 'one-way-cut' && on[0] === from.name && on[1] === to.name))
+          net.reach.cut(from.index, to.index)
+      }
+}

@@ -1,0 +1,174 @@
+import type { Json } from '../../trace/values.ts'
+import { ticketAt } from './beliefs.ts'
+import { editedCib, type Version } from './cib.ts'
+import { holdersOf } from './oracle.ts'
+import type { Fault, Unit } from './schedule.ts'
+import { request } from './system.ts'
+import { type Machine, memberOf, runs, type Site, violate, type World } from './world.ts'
+
+/** Gives commands through control sockets, and remembers the answers. */
+export interface Operator {
+  /** Returns what undoes it, if it is a command that lasts. */
+  readonly command: (fault: Fault, machine: Machine) => (() => void) | undefined
+  readonly endMaintenance: (site: Site) => void
+  /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too. */
+  readonly overwrote: (site: Site, serial: number) => boolean
+  readonly version: (site: Site, serial: number) => Version
+  /** Whether the answers leave no doubt that it is. */
+  readonly inStandby: (machine: Machine) => boolean
+  /** Whether a member confirmed a grant, and no revoke has been sent since that grant was. */
+  readonly granted: () => boolean
+  readonly waiting: () => boolean
+  /** Whether a restart of a resource was sent to this site. */
+  readonly restartedAt: (site: Site) => boolean
+}
+
+interface Replacement extends Version {
+  readonly site: Site
+  readonly sent: number
+  acknowledged?: number
+}
+
+export function createOperator(world: World): Operator {
+  const { clock } = world
+  const replacements = world.sites.map(
+    (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
+  )
+  const standbys: { readonly machine: Machine; readonly on: boolean; readonly alone: boolean; done: boolean }[] = []
+  const restarted = new Set<Site | undefined>()
+  /** Where a manual ticket may be granted. */
+  let manualOwner: Machine | undefined
+  let [revokedAt, grantedAt, grantSentAt, open] = [-1, -1, -1, 0]
+
+  async function ask(machine: Machine, unit: Unit, what: string, asked: object): Promise<Json | undefined> {
+    // Any node of the cluster will do.
+    const at =
+      unit === 'node' && (!runs(machine, unit) || world.satellites.includes(machine))
+        ? (machine.site?.machines.find(one => runs(one, unit)) ?? machine)
+        : unit === 'booth'
+          ? memberOf(machine)
+          : machine
+    open++
+    try {
+      const answer = await request(world, at, unit, asked)
+      world.log('operator', `${what} on ${at.name}: ${JSON.stringify(answer)}`)
+      return answer
+    } catch (error) {
+      return void world.log('operator', `${what} on ${at.name} fails: ${(error as Error).message}`)
+    } finally {
+      open--
+    }
+  }
+
+  async function replace(machine: Machine, change: Partial<Version>): Promise<void> {
+    const site = machine.site as Site
+    const { acknowledged: _, ...last } = replacements.findLast(one => one.site === site) as Replacement
+    const next: Replacement = { ...last, ...change, serial: last.serial + 1, sent: clock.now() }
+    replacements.push(next)
+    const asked = { do: 'resources-configure', cib: editedCib(site, next) }
+    if (await ask(machine, 'node', `change ${next.serial} of the CIB`, asked)) next.acknowledged = clock.now()
+  }
+
+  /** Only the operator keeps a manual ticket from two sites. This one grants it elsewhere only after a successful revoke at the owner. */
+  async function setManualTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<void> {
+    const at = manualOwner ?? machine
+    if (kind === 'grant') manualOwner = at
+    const sent = clock.now()
+    if ((await setTicket(at, kind, ticket)) && kind === 'revoke' && grantSentAt < sent) manualOwner = undefined
+  }
+
+  /** Resolves with whether a member answered that it succeeded. */
+  async function setTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<boolean> {
+    if (!world.setup.booth) {
+      void ask(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
+      return false
+    }
+    const sent = clock.now()
+    if (kind === 'revoke') revokedAt = sent
+    else grantSentAt = sent
+    const owner = world.sites.find(site => ticketAt(site)?.granted)?.machines[0]
+    const answer = await ask(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
+    if ((answer as { result?: string } | undefined)?.result !== 'Success') return false
+    if (kind === 'grant') grantedAt = sent
+    // A grant may overtake the answer to a forwarded revoke.
+    else if (grantSentAt < sent)
+      for (const [resource, role] of world.setup.booth.dependents)
+        for (const { name } of holdersOf(owner?.site ?? (machine.site as Site), resource, role === 'Promoted'))
+          violate(world, 'revokedIsStopped', `the revoke has succeeded, and ${name} still has ${resource}`)
+    return true
+  }
+
+  async function standby(machine: Machine, on: boolean): Promise<void> {
+    const node = machine.name
+    const sent = { machine, on, alone: standbys.every(one => one.machine !== machine || one.done), done: false }
+    standbys.push(sent)
+    sent.done =
+      (await ask(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })) !== undefined
+  }
+
+  /** Only of a machine that is off, and the operator keeps it so until the answer. */
+  async function confirmFenced(machine: Machine): Promise<void> {
+    if (machine.on) return
+    const held: Fault = { at: clock.now(), kind: 'power-off', on: [machine.name] }
+    world.faults.add(held)
+    await ask(machine, 'node', `confirm-fenced ${machine.name}`, { do: 'resources-confirm-fenced', node: machine.name })
+    world.faults.delete(held)
+  }
+
+  function command({ kind, subject = '', action, amount }: Fault, machine: Machine): (() => void) | undefined {
+    const node = machine.name
+    switch (kind) {
+      case 'replace':
+        return void replace(machine, { edit: { how: action, resource: subject, node } } as Partial<Version>)
+      case 'cleanup':
+        return void ask(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
+      case 'confirm-fenced':
+        return void confirmFenced(machine)
+      case 'grant':
+      case 'revoke':
+        return void (world.setup.booth?.manual ? setManualTicket : setTicket)(machine, kind, subject)
+      case 'restart':
+        restarted.add(machine.site)
+        return void ask(machine, 'node', kind, { do: 'resources-restart', resource: subject, timeout: 30_000 })
+      case 'edit': {
+        const values = { note: String(Math.floor(clock.now())) }
+        return void ask(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
+      }
+      case 'bid':
+        return void ask(machine, 'booth', kind, {
+          do: 'ticket-bid',
+          ticket: subject,
+          value: amount,
+          failback: action === 'failback',
+        })
+      case 'release':
+        return void ask(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
+      case 'standby':
+        void standby(machine, true)
+        return () => void standby(machine, false)
+      case 'maintenance':
+        void replace(machine, { maintenance: { scope: action ?? 'cluster', name: subject || node } })
+        return () => void replace(machine, { maintenance: false })
+      default:
+        return undefined
+    }
+  }
+
+  return {
+    command,
+    endMaintenance: site => void replace(site.machines[0] as Machine, { maintenance: false }),
+    overwrote: (site, serial) => {
+      const done = replacements.filter(one => one.site === site && one.acknowledged !== undefined)
+      const since = done.find(one => one.serial === serial)?.acknowledged
+      return since !== undefined && done.some(one => one.sent > since)
+    },
+    version: (site, serial) => replacements.find(one => one.site === site && one.serial === serial) as Version,
+    inStandby: machine => {
+      const last = standbys.findLast(one => one.machine === machine)
+      return last?.done === true && last.on && last.alone
+    },
+    granted: () => grantedAt > revokedAt,
+    waiting: () => open > 0,
+    restartedAt: site => restarted.has(site),
+  }
+}

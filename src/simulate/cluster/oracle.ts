@@ -1,0 +1,149 @@
+import type { ActiveOnceState, Role } from '../../../gen/promises.ts'
+import type { WriteTicket } from '../../../gen/ticket.ts'
+import type { Named } from '../../core/machine.ts'
+import { rec } from '../../core/value.ts'
+import { type Watching, watchers } from '../sim-monitors.ts'
+import { clusterAt } from './beliefs.ts'
+import type { Spec } from './daemons.ts'
+import type { Unit } from './schedule.ts'
+import { replica } from './setup.ts'
+import { type Machine, type Site, violate, type World } from './world.ts'
+
+type Activity = ActiveOnceState['active']
+
+export const monitors = [
+  'ActiveOnce',
+  'GrantsApart',
+  'TicketConverges',
+  'ChangesKept',
+  'FencedIsOff',
+  'FreshScores',
+  'QuorumOfItsRing',
+]
+
+/** Feeds the monitors of `spec/promises.mu`, `spec/ticket/convergence.mu` and `spec/quorum-laws.mu` with what happens on the machines. */
+export interface Oracle {
+  /** `text` describes the violation, should there be one. */
+  readonly tell: (signal: Named, text: () => string) => void
+  readonly activity: () => Activity
+  readonly quorumsIntersect: (site: Site) => boolean
+  /** Whether any daemon of this kind has lost stored state. */
+  readonly forgot: (unit: Unit) => boolean
+  /** How often a resource was active at both sites after the faults had left the assumptions. */
+  readonly excused: () => number
+}
+
+/** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
+export function createOracle(world: World, spec: Spec, excuses: (machine: Machine) => boolean): Oracle {
+  const named = monitors.map(name => ({ name }))
+  const [everywhere, ofSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
+  const local = new Map(world.sites.map(site => [site, watchers(ofSite, spec)]))
+  const heard = new Set(ofSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
+  const intersecting = new Set(world.sites.filter(hasMajorityQuorum))
+  const forgetful = new Set<Unit>()
+  let excused = 0
+
+  function tell(watching: Watching | undefined, signal: object, at: number, text?: () => string): void {
+    watching?.hear(rec(signal) as Named, at)
+    const broken = watching?.broken()
+    if (broken) violate(world, broken.property, `${text?.() ?? ''} (${broken.site})`)
+  }
+  function tellSite({ site, nodeid, name }: Machine, signal: object): void {
+    tell(site && local.get(site), signal, nodeid, () => `${name} reports ${JSON.stringify(signal)}`)
+  }
+  /** In true time, whatever the member's clock says. */
+  function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
+    const index = world.sites.indexOf(site as Site)
+    tell(everywhere, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
+    const text = (): string => `${name} grants the ticket during the lease of another site`
+    tell(everywhere, { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
+  }
+  function power(machine: Machine): void {
+    if (!machine.site && machine.nodeid !== 0) return
+    const kind = machine.on ? 'PoweredOn' : 'PoweredOff'
+    tell(everywhere, { kind, machine: machine.index }, machine.index)
+    tellSite(machine, { kind, machine: machine.nodeid })
+  }
+  function changeRole(machine: Machine, resource: string, promoted: boolean, active: boolean): void {
+    const site = machine.site as Site
+    const role = roleOf(world, site, resource, promoted)
+    if (!active) {
+      tell(everywhere, { kind: 'Deactivated', role }, machine.index)
+      return
+    }
+    checkOpposites(world, machine, resource, promoted)
+    const holders = holdersOf(isShared(world, resource, promoted) ? world : site, resource, promoted)
+    for (const other of holders.filter(one => one.site !== site && excuses(one))) {
+      excused++
+      world.log(other.name, `[still has ${resource}: the faults exceed the assumptions]`)
+      tell(everywhere, { kind: 'Deactivated', role }, other.index)
+    }
+    // An instance of a unique clone has a number, and is a resource of its own.
+    const most = site.primitives.get(resource)?.[promoted ? 'mostPromoted' : 'mostActive'] ?? 1
+    const text = (): string =>
+      `${resource} is ${promoted ? 'promoted' : 'active'} on ${holders.map(one => one.name).join(' and ')}`
+    tell(everywhere, { kind: 'Activated', role, most }, machine.index, text)
+  }
+
+  for (const site of intersecting) tell(local.get(site), { kind: 'QuorumsIntersect', always: true }, 0)
+  for (const machine of [...world.machines, ...world.satellites]) power(machine)
+  world.observers.push({
+    power,
+    role: changeRole,
+    agent: tellSite,
+    exited: ({ machine, unit }) => unit === 'node' && tellSite(machine, { kind: 'crash' }),
+    hears: ({ machine }, kind) => {
+      if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
+      return heard.has(kind) && !world.satellites.includes(machine) ? signal => tellSite(machine, signal) : undefined
+    },
+    forgot: (machine, unit) => {
+      forgetful.add(unit)
+      if (unit === 'node' && intersecting.delete(machine.site as Site))
+        tellSite(machine, { kind: 'QuorumsIntersect', always: false })
+    },
+  })
+  return {
+    tell: (signal, text) => tell(everywhere, signal, 0, text),
+    activity: () => everywhere.field('ActiveOnce', 'active') as Activity,
+    quorumsIntersect: site => intersecting.has(site),
+    forgot: unit => forgetful.has(unit),
+    excused: () => excused,
+  }
+}
+
+/** What needs the ticket and what needs its absence are never active at one site. */
+function checkOpposites(world: World, machine: Machine, resource: string, promoted: boolean): void {
+  const { site } = machine
+  if (resource !== replica && !isShared(world, resource, promoted)) return
+  for (const [owned, role] of world.setup.booth?.dependents ?? []) {
+    const [one, other] = [
+      holdersOf(site as Site, owned, role === 'Promoted')[0],
+      holdersOf(site as Site, replica, false)[0],
+    ]
+    // A resource that the operator has deleted has no constraint any more.
+    const configured = (name: string): boolean =>
+      clusterAt(machine)?.cib.resources.items.some(entry => entry.name === name) === true
+    if (one && other && [owned, replica].every(configured))
+      violate(world, 'oppositesApart', `${one.name} has ${owned} while ${other.name} has ${replica}`)
+  }
+}
+
+function hasMajorityQuorum({ conf: { quorum } }: Site): boolean {
+  return !quorum.twoNode && !quorum.lastManStanding && !quorum.allowDownscale && !quorum.autoTieBreaker
+}
+
+/** Whether the limit of this role holds across sites. */
+export function isShared({ setup }: World, resource: string, promoted: boolean): boolean {
+  return setup.booth?.dependents.get(resource) === (promoted ? 'Promoted' : 'Started')
+}
+
+export function roleOf(world: World, site: Site, resource: string, promoted: boolean): Role {
+  const prefix = isShared(world, resource, promoted) ? '' : `${world.sites.indexOf(site)}/`
+  return rec({ resource: prefix + resource, promoted })
+}
+
+export function holdersOf(where: World | Site, resource: string, promoted: boolean): Machine[] {
+  return [...where.machines, ...('remotes' in where ? where.remotes : [])].filter(
+    ({ resources }) => resources.has(resource) && (!promoted || resources.get(resource)?.promoted),
+  )
+}

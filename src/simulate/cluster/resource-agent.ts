@@ -1,0 +1,183 @@
+import path from 'node:path'
+import { codes } from '../../runtime/resources/agents/operation.ts'
+import type { Program } from '../../runtime/resources/agents/program.ts'
+import { serialOf } from './cib.ts'
+import { isAgentFault, type Kind } from './schedule.ts'
+import { request } from './system.ts'
+import { type Instance, type Machine, setInstance, violate, type World } from './world.ts'
+
+/** An agent's process: it yields the milliseconds that it works for, and returns how it exits. */
+export type Steps = Generator<number, { readonly code: number; readonly output?: string }>
+
+export interface Behaviour {
+  readonly recurring: boolean
+  readonly hinders?: string | undefined
+  readonly stops?: boolean
+  readonly probes?: boolean
+  readonly steps: Steps
+}
+
+const runningPromoted = 8
+const failedPromoted = 9
+const lsbStopped = 3
+/** These suffer the faults of the actions that they stand in for. */
+const faultsOf: Readonly<Record<string, string>> = {
+  migrate_to: 'stop',
+  migrate_from: 'start',
+  'reload-agent': 'start',
+}
+
+/** An OCF agent, an init script or systemctl. Any other program, such as an alert agent, just succeeds. */
+export function resourceAgent(
+  world: World,
+  machine: Machine,
+  { file, args, env }: Program,
+  timeout: number,
+): Behaviour {
+  const [action = '', unit = path.basename(file)] = args
+  const instance = env.OCF_RESOURCE_INSTANCE
+  const resource = instance ?? [...(machine.site?.primitives ?? [])].find(([, one]) => one.agent === unit)?.[0]
+  const asksState = action === 'status' || action === 'is-active'
+  const recurring = asksState || Number(env.OCF_RESKEY_CRM_meta_interval) > 0
+  const primitive = resource?.split(':')[0]
+  const task = asksState ? 'monitor' : action
+  const fault = [...world.faults].find(
+    one =>
+      isAgentFault(one) &&
+      one.on.includes(machine.name) &&
+      one.action === (task === 'monitor' && !recurring ? 'probe' : (faultsOf[task] ?? task)) &&
+      (one.subject ?? primitive) === primitive,
+  )
+
+  function* steps(): Steps {
+    if (resource === undefined) return { code: codes.ok }
+    if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
+    const began = world.clock.now()
+    const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
+    if (instance !== undefined && !recurring) followDefinition(world, machine, instance, task, definition)
+    if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
+    const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
+    if (
+      task === 'migrate_to' &&
+      !migrate(world, machine, resource, { to: env.OCF_RESKEY_CRM_meta_migrate_target, began, code })
+    )
+      return { code: codes.generic }
+    if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
+    // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
+    if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
+      yield* setScore(world, machine, resource)
+    if (!asksState || code === codes.ok) return { code, output: 'active' }
+    // Neither has a word for "failed, and still active" that would not read as stopped.
+    return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
+  }
+  return {
+    recurring,
+    stops: task === 'stop',
+    probes: task === 'monitor' && !recurring,
+    hinders: fault && primitive,
+    steps: steps(),
+  }
+}
+
+function metadataOf(agent: string): string {
+  const parameters = '<parameters><parameter name="simulated" reloadable="1"/></parameters>'
+  const actions = agent === 'Reloading' ? '<actions><action name="reload-agent"/></actions>' : ''
+  return `<resource-agent name="simulated">${parameters}${actions}</resource-agent>`
+}
+
+function report(world: World, machine: Machine, signal: object): void {
+  for (const one of world.observers) one.agent?.(machine, signal)
+}
+
+/** As `crm_master` does, it waits for the daemon, though not for long. */
+function* setScore(world: World, machine: Machine, resource: string): Generator<number, void> {
+  const instance = machine.resources.get(resource)
+  const value = instance ? String(instance.promoted ? 10 : 5) : null
+  if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
+  // As ping and PAF do.
+  for (const more of [
+    { name: 'dampened', dampen: 2000 },
+    { name: 'private', private: true },
+  ])
+    request(world, machine, 'node', { do: 'attribute-set', value, ...more }).catch(() => undefined)
+  let waiting = true
+  request(world, machine, 'node', { do: 'attribute-set', name: `master-${resource}`, value })
+    .catch(() => undefined)
+    .then(() => (waiting = false))
+  for (let tries = 0; waiting && tries < 10; tries++) yield 50
+}
+
+/** The resource travels whatever the state of the ring, and sometimes although the agent reports a failure. */
+function migrate(
+  world: World,
+  source: Machine,
+  resource: string,
+  { to, began, code }: { readonly to: string | undefined; readonly began: number; readonly code: number },
+): boolean {
+  const target = source.site?.machines.find(one => one.name === to)
+  const instance = source.resources.get(resource)
+  // A reboot of the target breaks the connection.
+  const connected = target?.on && target.bootedAt <= began
+  if (!instance || !connected || (code !== codes.ok && source.r.chance(0.5))) return false
+  const definition = source.definitions.get(resource)
+  if (definition === undefined) target.definitions.delete(resource)
+  else target.definitions.set(resource, definition)
+  setInstance(world, source, resource, undefined)
+  setInstance(world, target, resource, instance)
+  return true
+}
+
+/** A stop by another agent, or of another address, would leave a real resource running. */
+function followDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
+  const { definitions, resources, name } = machine
+  const started = definitions.get(resource) ?? definition
+  if (action === 'start') definitions.set(resource, definition)
+  if (action === 'monitor' && started !== definition) definitions.delete(resource)
+  if (action === 'stop' && resources.has(resource) && started !== definition)
+    violate(
+      world,
+      'stoppedAsStarted',
+      `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`,
+    )
+}
+
+/** A resource counts as active from the beginning of its start to the end of a successful stop; so it is with promotion. */
+function* perform(
+  world: World,
+  machine: Machine,
+  resource: string,
+  action: string,
+  timeout: number,
+  fault: Kind | undefined,
+): Generator<number, number> {
+  const { r, resources } = machine
+  const set = (now: Instance | undefined): void => setInstance(world, machine, resource, now)
+  const before = resources.get(resource)
+  if (action === 'start' && !before) set({ promoted: false, failed: true })
+  if (action === 'promote' && before) set({ promoted: true, failed: true })
+  if (fault === 'agent-hangs') yield Number.POSITIVE_INFINITY
+  yield fault === 'agent-slow'
+    ? (timeout * r.between(30, 90)) / 100
+    : r.between(5, action === 'monitor' || action === 'notify' ? 50 : 500)
+  if (fault === 'agent-fails') return codes.generic
+  const now = resources.get(resource)
+  switch (action) {
+    case 'monitor':
+      if (!now) return codes.notRunning
+      if (now.promoted) return now.failed ? failedPromoted : runningPromoted
+      return now.failed ? codes.generic : codes.ok
+    case 'stop':
+      set(undefined)
+      return codes.ok
+    case 'start':
+    case 'promote':
+    case 'demote':
+      if (!now) return codes.notRunning
+      set({ promoted: now.promoted && action !== 'demote', failed: false })
+      return codes.ok
+    case 'migrate_from':
+      return now ? codes.ok : codes.notRunning
+    default:
+      return codes.ok
+  }
+}

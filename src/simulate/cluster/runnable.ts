@@ -1,0 +1,67 @@
+import { ended, type Job, type Own, unfenced, untouched } from '../../../gen/cluster/outcomes.ts'
+import { down, present } from '../../../gen/cluster/peers.ts'
+import { decided, stepsIn } from '../../../gen/cluster/steps.ts'
+import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
+import { List, mapOf, rec } from '../../core/value.ts'
+import { clusterAt } from './beliefs.ts'
+import { type Machine, runs, type Site } from './world.ts'
+
+export interface Demand {
+  readonly resource: string
+  readonly promoted: boolean
+  readonly count: number
+}
+
+/**
+ * How many instances of each resource should run. The scheduler is asked with the configuration and fail counts in force, but with the
+ * true membership and resource states: so a controller with a wrong status section, or one that does not act, differs from it.
+ */
+export function runnableIn(site: Site, tickets: readonly string[] | undefined): Demand[] {
+  const up = [...site.machines, ...site.remotes].filter(one => runs(one, 'node'))
+  const cluster = up[0] && clusterAt(up[0])
+  if (!cluster) return []
+  const { cib, hosts } = cluster
+  const nodes = cib.nodes.items.map((entry, i) => {
+    const machine = up.find(one => hosts.get(one.nodeid) === i)
+    return machine ? present(entry, truthOf(machine, entry, cib)) : down(entry)
+  })
+  const granted = tickets ? mapOf(tickets.map(name => [name, false] as const)) : cib.tickets
+  const transition = decided(rec({ ...cib, quorate: true, nodes: new List(nodes), tickets: granted }))
+  const jobs = [...stepsIn(transition)].flatMap(([, { deed }]) => (deed.kind === 'Runs' ? [deed.job] : []))
+  const instances = transition.work.resources.items.filter(one => site.primitives.has(one.name) && !one.removed)
+  return [...new Set(instances.map(one => (one.unique ? nameOf(one) : one.name)))].flatMap(resource => {
+    const planned = (task: string): number => jobs.filter(one => nameOf(one) === resource && one.task === task).length
+    const active = up.flatMap(one => one.resources.get(resource) ?? [])
+    return [
+      { resource, promoted: false, count: active.length + planned('start') - planned('stop') },
+      {
+        resource,
+        promoted: true,
+        count: active.filter(one => one.promoted).length + planned('promote') - planned('demote'),
+      },
+    ]
+  })
+}
+
+function nameOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
+  return number === null ? name : `${name}:${number}`
+}
+
+/** The history of a node that knows the state of each resource. Fence devices run where they are believed to: they have no other state. */
+function truthOf(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own {
+  const histories = new List((peer?.histories.items ?? []).filter(one => one.class === 'stonith'))
+  let own: Own = unfenced(rec({ ...untouched, failures, histories }))
+  for (const instance of new Set([...(machine.site?.primitives.keys() ?? []), ...machine.resources.keys()])) {
+    const [name = '', number] = instance.split(':')
+    const entry = cib.resources.items.find(one => one.name === name)
+    if (!entry) continue
+    const found = machine.resources.get(instance)
+    const task = found ? (found.promoted ? 'promote' : 'start') : 'stop'
+    const job: Job = rec({
+      ...{ name, number: number === undefined ? null : Number(number), class: entry.class, provider: entry.provider },
+      ...{ type: entry.type, task, interval: 0, timeout: 0, expected: 0, notifies: null },
+    })
+    own = ended(own, job, rec({ status: 0, code: 0, at: cib.now, reason: '' }), true)
+  }
+  return own
+}

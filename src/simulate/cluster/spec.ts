@@ -1,0 +1,60 @@
+import path from 'node:path'
+import * as immer from 'immer'
+import * as patterns from 'ts-pattern'
+import * as external from '../../core/external.ts'
+import type { AnyMachine } from '../../core/machine.ts'
+import { type Exports, libraries, link } from '../../emit/link.ts'
+import { emitModule, generatedModules } from '../../emit/module.ts'
+import { mutated } from '../../lang/mutate.ts'
+import type { TModule, TMutant } from '../../lang/typed.ts'
+import { memberMachines } from '../../runtime/tickets/configure.ts'
+import { closure, generatedMachines, loadSpecs, readSources, shippedFolder } from '../../specs/load.ts'
+import { controllerStack, remoteMachines, wholeMachines } from '../../specs/stacks.ts'
+import type { Spec } from './daemons.ts'
+import { monitors } from './oracle.ts'
+import { satelliteMonitors } from './satellite-clients.ts'
+
+/** The generated machines, which live nodes run too. */
+export async function shippedSpec(): Promise<Spec> {
+  const machines = await generatedMachines([
+    ...memberMachines,
+    'ConfigReplica',
+    ...monitors,
+    ...remoteMachines,
+    ...satelliteMonitors,
+  ])
+  for (const one of (await controllerStack(true)).machines) machines.set(one.name, one)
+  return name => machines.get(name) as AnyMachine
+}
+
+/** The mutants in `spec/mutants` of machines that the simulation runs. */
+export async function simulatedMutants(): Promise<TMutant[]> {
+  const { program } = await loadSpecs(shippedFolder())
+  const all = [...(program?.modules.values() ?? [])].flatMap(one => one.mutants)
+  return all.filter(one => [...memberMachines, ...wholeMachines, ...remoteMachines].includes(one.machine.name))
+}
+
+/** The mutated module is compiled and linked with `gen/`: the scheduler within the controller is too slow in the interpreter. */
+export async function mutatedSpec(mutant: TMutant): Promise<Spec> {
+  const sources = readSources(shippedFolder())
+  const home = sources.filter(one => one.file === mutant.machine.file)
+  const { program, diagnostics } = mutated(closure(sources, home), mutant)
+  if (!program) throw new Error(`mutant ${mutant.name}: ${diagnostics[0]?.message}`)
+  const module = program.modules.get(home[0]?.module ?? '') as TModule
+  const text = emitModule(module, program, { types: false })
+  const imports: Record<string, Exports> = {
+    ...libraries,
+    immer,
+    'ts-pattern': patterns,
+    'src/core/external': external,
+  }
+  for (const { name } of generatedModules(program))
+    imports[`gen/${name}`] = await import(
+      new URL(`../../../gen/${name}${path.extname(import.meta.url)}`, import.meta.url).href
+    )
+  const changed = link({ textOf: name => (name === module.name ? text : undefined), libraries: imports })(module.name)[
+    mutant.machine.name
+  ] as AnyMachine
+  const shipped = await shippedSpec()
+  return name => (name === changed.name ? changed : shipped(name))
+}

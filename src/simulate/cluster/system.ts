@@ -1,0 +1,145 @@
+import type { NodeId } from '../../core/machine.ts'
+import { Refusal } from '../../runtime/control/control.ts'
+import type { System } from '../../runtime/daemon/system.ts'
+import { atMost, type Clock } from '../../runtime/host/clock.ts'
+import type { Files } from '../../runtime/host/files.ts'
+import { type Request, readRequest } from '../../runtime/protocol/request.ts'
+import type { Datagrams } from '../../runtime/ring/datagrams.ts'
+import { createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
+import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
+import type { Json } from '../../trace/values.ts'
+import { failure } from './disk.ts'
+import { linksOver } from './links.ts'
+import type { Unit } from './schedule.ts'
+import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
+
+const epoch = Date.UTC(2026, 0, 1)
+/** Datagrams that the socket of a stopped process holds. */
+const socketBuffer = 200
+
+/** The operating system as one simulated process sees it. `peers`: the machine of each node that it sends to. */
+export function systemOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>): System {
+  const clock = clockOf(world, process)
+  const openUdp: System['openUdp'] = async options => udpOf(world, process, peers, { ...options, soon: clock.soon })
+  return {
+    clock,
+    files: filesOf(world, process),
+    bootId: () => String(process.machine.bootedAt),
+    openUdp,
+    openLinks: linksOver(openUdp),
+    openControl: async (_, served) => {
+      process.control = served
+      process.machine.sockets.add(process.unit)
+      const close = async (): Promise<void> => {
+        process.control = undefined
+        if (process.alive) process.machine.sockets.delete(process.unit)
+      }
+      return { tell: () => undefined, deliver: () => undefined, close }
+    },
+    ask: async (_, asked, ms = 5000) => {
+      const awake = (): Promise<void> => new Promise(clock.soon)
+      await awake()
+      const answer = await atMost(clock, ms, request(world, process.machine, 'node', asked).finally(awake))
+      if (answer === undefined) throw new Error(`no answer in ${ms} ms`)
+      return answer
+    },
+  }
+}
+
+/** Now, after SIGCONT, or never. */
+export function whenRunning(process: Process, act: () => void): void {
+  if (!process.alive) return
+  if (process.stopped) process.stopped.push(act)
+  else act()
+}
+
+/** One request to a control socket. Rejects as a real client does. */
+export function request(world: World, machine: Machine, unit: Unit, asked: object): Promise<Json> {
+  return new Promise((resolve, reject) => {
+    const to = machine.processes.get(unit)
+    const served = to?.control
+    if (!served) return reject(failure(machine.sockets.has(unit) ? 'ECONNREFUSED' : 'ENOENT', 'no daemon listens'))
+    const hangUp = (): void => reject(new Error('the node hung up'))
+    to.hangUps.add(hangUp)
+    const serve = async (): Promise<void> => {
+      const read = readRequest(JSON.stringify(asked))
+      const answer = 'error' in read ? { error: read.error } : await served.answer(read as Request, 0)
+      to.hangUps.delete(hangUp)
+      if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
+      else resolve(answer)
+    }
+    world.clock.at(world.clock.now() + 1, () => whenRunning(to, () => void serve()))
+  })
+}
+
+function clockOf(world: World, process: Process): Clock {
+  const { machine } = process
+  const now = (): number => (world.clock.now() - machine.bootedAt) * machine.rate
+  const after: Clock['after'] = (ms, fire) => {
+    // It may be cancelled while it waits for SIGCONT.
+    let wanted = true
+    const cancel = world.clock.at(world.clock.now() + ms / machine.rate, () =>
+      whenRunning(process, () => wanted && fire()),
+    )
+    return () => {
+      wanted = false
+      cancel()
+    }
+  }
+  return {
+    now,
+    wall: () =>
+      Math.floor(epoch + machine.bootedAt + now()) + 1000 * (faultOn(world, machine, 'clock-step')?.amount ?? 0),
+    // As in Node, no timer is shorter than a millisecond.
+    after: (ms, fire) => after(Math.max(1, ms), fire),
+    soon: run => void after(0.05, run),
+  }
+}
+
+function filesOf(world: World, process: Process): Files {
+  const { machine } = process
+  const { disk } = machine
+  const interruptible =
+    <A extends unknown[]>(call: (...args: A) => void) =>
+    (...args: A): void => {
+      if (process.alive) call(...args)
+      if (process.alive && faultOn(world, machine, 'power-off-in-write') && machine.r.chance(0.2)) {
+        machine.notBefore.boot = world.clock.now() + machine.r.between(1000, 20_000)
+        setPower(world, machine, false)
+      }
+      if (!process.alive) throw failure('EIO', 'the process is gone')
+    }
+  return {
+    ...disk,
+    write: interruptible(disk.write),
+    rename: interruptible(disk.rename),
+    syncFolder: interruptible(disk.syncFolder),
+  }
+}
+
+function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
+  const { machine, unit } = process
+  const source = options.addresses.get(options.self) ?? ''
+  const routes = new Map([...options.addresses].map(([id, address]) => [address, peers.get(id) as Machine]))
+  const datagrams: Datagrams = {
+    send: (bytes, address, left) => {
+      const listed = routes.get(address) as Machine
+      const to = unit === 'booth' ? memberOf(listed) : listed
+      const loss = (faultOn(world, machine, 'packet-loss') ?? faultOn(world, to, 'packet-loss'))?.amount
+      const datagram = { kind: 'Datagram', unit, source, bytes } as Datagram
+      if (process.alive && !(loss && machine.r.chance(loss / 100))) world.net.send(machine.index, to.index, datagram)
+      left(null)
+    },
+    listen: hear => {
+      process.receive = ({ bytes, source }) => {
+        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => hear(bytes, source))
+      }
+    },
+    close: async () => {
+      process.receive = undefined
+    },
+  }
+  const udpu = udpuOver(endpoint({ datagrams }, options.addresses), createOutlet(), options)
+  datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from)))
+  return udpu
+}

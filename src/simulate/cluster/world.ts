@@ -1,0 +1,250 @@
+import type { Named, NodeId } from '../../core/machine.ts'
+import { type Random, random } from '../../core/random.ts'
+import type { Served } from '../../runtime/control/control.ts'
+import type { Daemon, Exit } from '../../runtime/daemon/daemon.ts'
+import type { Host } from '../../runtime/host/host.ts'
+import { type SimClock, simClock } from '../sim-clock.ts'
+import { roughLinks, type SimNet, simNet } from '../sim-net.ts'
+import type { CibFacts } from './cib.ts'
+import { createDisk, type Disk } from './disk.ts'
+import type { Fault, Kind, Unit } from './schedule.ts'
+import { arbitrator, firstSatellite, namesIn, type Setup, type SiteSetup, type Supply, satelliteName } from './setup.ts'
+
+/** The ground truth of one run. */
+export interface World {
+  readonly setup: Setup
+  readonly clock: SimClock
+  readonly net: SimNet
+  readonly sites: readonly Site[]
+  readonly machines: readonly Machine[]
+  /** They are not among `machines`, and have a site only if they run its resources. */
+  readonly satellites: readonly Machine[]
+  /** The faults that last right now. */
+  readonly faults: Set<Fault>
+  readonly observers: Observer[]
+  readonly log: (who: string, text: string) => void
+  /** The first one. */
+  violation?: Violation
+}
+
+export interface Violation {
+  readonly property: string
+  readonly at: number
+  readonly text: string
+}
+
+export interface Site extends SiteSetup, CibFacts {
+  readonly machines: Machine[]
+  /** Its satellites that run resources. */
+  readonly remotes: Machine[]
+}
+
+export interface Machine {
+  /** In `World.machines`. */
+  readonly index: number
+  readonly name: string
+  /** The arbitrator has no site, and its `nodeid` is 0. */
+  readonly site: Site | undefined
+  readonly nodeid: NodeId
+  readonly units: readonly Unit[]
+  readonly r: Random
+  readonly disk: Disk
+  /** How fast its clocks run. */
+  readonly rate: number
+  readonly processes: Map<Unit, Process>
+  /** Resources outlive the daemon, but not the power. */
+  readonly resources: Map<string, Instance>
+  /** The definition that an OCF resource was started with, until a probe makes the cluster take it for the current one. */
+  readonly definitions: Map<string, number>
+  readonly agents: Set<RunningAgent>
+  readonly switchedOff: Set<Supply>
+  /** The earliest time for the machine to boot, and for each daemon to start. */
+  readonly notBefore: Record<Unit | 'boot', number>
+  /** Control sockets that have a file. Only an orderly exit removes it. */
+  readonly sockets: Set<Unit>
+  on: boolean
+  bootedAt: number
+  /** When an agent other than a recurring monitor last ended. */
+  busyAt: number
+}
+
+export interface Instance {
+  readonly promoted: boolean
+  /** An action has failed or is incomplete. It counts as active. */
+  readonly failed: boolean
+}
+
+export interface RunningAgent {
+  readonly recurring: boolean
+  /** The resource that it holds up, because a fault makes it slow or hang. */
+  readonly hinders: string | undefined
+  readonly probes: boolean
+  readonly timeout: number
+  readonly kill: () => void
+}
+
+/** One start of a daemon. */
+export interface Process {
+  readonly machine: Machine
+  readonly unit: Unit
+  alive: boolean
+  /** What waits for SIGCONT; absent while it runs. */
+  stopped?: (() => void)[] | undefined
+  /** It got SIGTERM. */
+  leaving?: true
+  daemon?: Daemon
+  /** Absent if it was killed. */
+  exit?: Exit
+  host?: Host
+  control?: Served | undefined
+  receive?: ((datagram: Datagram) => void) | undefined
+  /** Connections to its control socket, which break when it ends. */
+  readonly hangUps: Set<() => void>
+}
+
+export interface Datagram extends Named {
+  readonly unit: Unit
+  readonly source: string
+  readonly bytes: Uint8Array
+}
+
+export interface Observer {
+  readonly power?: (machine: Machine) => void
+  readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
+  /** What an agent does, as a signal of `spec/promises.mu`. */
+  readonly agent?: (machine: Machine, signal: object) => void
+  readonly started?: (process: Process) => void
+  readonly exited?: (process: Process) => void
+  /** What takes this kind of signal from a daemon. */
+  readonly hears?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
+  /** A state folder was lost, damaged or replaced by an older one. */
+  readonly forgot?: (machine: Machine, unit: Unit) => void
+}
+
+export const folders: Readonly<Record<Unit, string>> = { node: '/var/lib/muster', booth: '/var/lib/booth' }
+
+export function createWorld(
+  setup: Setup,
+  facts: readonly CibFacts[],
+  seed: number,
+  log?: (line: string) => void,
+): World {
+  const r = random(seed).fork(3)
+  const clock = simClock()
+  const machines: Machine[] = []
+  const satellites: Machine[] = []
+  const links = {
+    ...roughLinks,
+    ...r.pick([{ least: 0.3, most: 0.3 }, { most: 1 }, { most: 8 }]),
+    loss: 0,
+    duplicate: r.pick([0, 0.01]),
+  }
+  const net = simNet(clock, r.fork(0), links, ({ to, message }) =>
+    machines[to]?.processes.get((message as Datagram).unit)?.receive?.(message as Datagram),
+  )
+  const sites = setup.sites.map((site, i): Site => ({ ...site, ...(facts[i] as CibFacts), machines: [], remotes: [] }))
+  const world: World = {
+    ...{ setup, clock, net, sites, machines, satellites, faults: new Set(), observers: [] },
+    log: (who, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${who}: ${text}`),
+  }
+  const drift = r.pick([0, 0.01])
+
+  function add(name: string, site: Site | undefined, nodeid: NodeId, units: readonly Unit[], to = machines): void {
+    const index = machines.length + satellites.length
+    const has = (kind: Kind) => (): boolean => faultOn(world, machine, kind) !== undefined
+    const machine: Machine = {
+      ...{ index, name, site, nodeid, units, r: r.fork(100 + index), rate: 1 + drift * r.between(-1, 1) },
+      disk: createDisk(r.fork(1000 + index), clock.now, { full: has('disk-full'), fsyncFails: has('fsync-fails') }),
+      ...{
+        processes: new Map(),
+        resources: new Map(),
+        definitions: new Map(),
+        agents: new Set(),
+        switchedOff: new Set(),
+      },
+      ...{
+        notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
+        sockets: new Set(),
+        on: false,
+        bootedAt: 0,
+        busyAt: 0,
+      },
+    }
+    to.push(machine)
+    site?.[to === machines ? 'machines' : 'remotes'].push(machine)
+  }
+  for (const site of sites)
+    for (const [i, name] of namesIn(site).entries())
+      add(
+        name,
+        site,
+        site.conf.nodes[i]?.id ?? 0,
+        setup.booth?.floating === false && i === 0 ? ['node', 'booth'] : ['node'],
+      )
+  if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
+  for (let i = 0; i < (setup.satellites?.count ?? 0); i++)
+    add(
+      satelliteName(i),
+      i < (setup.satellites?.remotes ?? 0) ? sites[0] : undefined,
+      firstSatellite + i,
+      ['node'],
+      satellites,
+    )
+  return world
+}
+
+/** Where the member of this machine's site is: the machine with the site's address. */
+export function memberOf(machine: Machine): Machine {
+  const { machines = [machine] } = machine.site ?? {}
+  return machines.find(one => one.processes.has('booth')) ?? (machines[0] as Machine)
+}
+
+export function faultOn(world: World, { name }: Machine, kind: Kind): Fault | undefined {
+  for (const fault of world.faults) if (fault.kind === kind && fault.on.includes(name)) return fault
+  return undefined
+}
+
+export function violate(world: World, property: string, text: string): void {
+  world.violation ??= { property, at: Math.round(world.clock.now()), text }
+}
+
+/** Neither dead nor stopped by a signal. */
+export function runs(machine: Machine, unit: Unit): boolean {
+  const process = machine.processes.get(unit)
+  return process?.daemon !== undefined && !process.stopped
+}
+
+export function setInstance(world: World, machine: Machine, resource: string, now: Instance | undefined): void {
+  const before = machine.resources.get(resource)
+  if (now) machine.resources.set(resource, now)
+  else machine.resources.delete(resource)
+  for (const promoted of [false, true]) {
+    const has = (one: Instance | undefined): boolean => one !== undefined && (one.promoted || !promoted)
+    if (has(before) === has(now)) continue
+    world.log(machine.name, `[${resource} is ${has(now) ? '' : 'no longer '}${promoted ? 'promoted' : 'active'}]`)
+    for (const one of world.observers) one.role?.(machine, resource, promoted, has(now))
+  }
+}
+
+export function endProcess(world: World, process: Process | undefined): void {
+  if (!process?.alive) return
+  process.alive = false
+  process.machine.processes.delete(process.unit)
+  process.host?.stop(false)
+  for (const hangUp of process.hangUps) hangUp()
+  for (const one of world.observers) one.exited?.(process)
+}
+
+export function setPower(world: World, machine: Machine, on: boolean): void {
+  if (machine.on === on) return
+  machine.on = on
+  world.log(machine.name, on ? '[boots]' : '[is off]')
+  if (on) machine.bootedAt = world.clock.now()
+  else {
+    for (const process of machine.processes.values()) endProcess(world, process)
+    for (const agent of machine.agents) agent.kill()
+    machine.resources.clear()
+    machine.disk.losePower()
+  }
+  for (const one of world.observers) one.power?.(machine)
+}

@@ -1,0 +1,111 @@
+import type { Named, NodeId } from '../../core/machine.ts'
+import type { ClosedModel } from '../../explore/model/closed.ts'
+import { signalOf } from '../../runtime/host/signals.ts'
+import type { Sim } from '../sim.ts'
+import { linkOf, type Sending } from './fault.ts'
+import type { FaultSource } from './source.ts'
+import { latencyOf } from './timing.ts'
+
+/** One direction between two nodes. */
+interface Link {
+  readonly from: NodeId
+  readonly to: NodeId
+  /** What takes back each message that is under way. */
+  readonly flying: Set<() => void>
+  /** Datagrams that were under way when the link went down. */
+  readonly held: Named[]
+  /** When the last thing on a connection arrives. */
+  last: number
+  open: boolean
+}
+
+/** The `links` of a model's world, with the meaning that they have in a search. Chance is the fault source's alone. */
+export class Links {
+  readonly #model: ClosedModel
+  readonly #sim: Sim
+  readonly #mishap: FaultSource['mishap']
+  readonly #links: readonly (readonly Link[])[]
+  readonly #latest = new Map<string, Sending>()
+  readonly #stream: boolean
+  readonly #usual: number
+
+  constructor(model: ClosedModel, sim: Sim, mishap: FaultSource['mishap']) {
+    this.#model = model
+    this.#sim = sim
+    this.#mishap = mishap
+    this.#stream = model.world.transport === 'stream'
+    this.#usual = latencyOf(model).usual
+    this.#links = model.nodes.map(({ self: from }) =>
+      model.nodes.map(({ self: to }) => ({ from, to, flying: new Set(), held: [], last: 0, open: true })),
+    )
+  }
+
+  send(from: NodeId, to: NodeId, message: Named): void {
+    const link = this.#links[from - 1]?.[to - 1]
+    if (!link?.open) return
+    // A node's messages to itself never touch the network.
+    const mishap = from === to ? undefined : this.#mishap(this.#sending(link, message.kind))
+    if (mishap?.kind === 'lose') return
+    if (mishap?.kind !== 'delay') this.#launch(link, message, this.#usual)
+    if (mishap) this.#launch(link, message, mishap.ms)
+  }
+
+  /** A node went down. Datagrams to it survive a reboot; what it had sent still arrives. */
+  down(node: NodeId, rebooting: boolean): void {
+    for (const link of this.#links.flat()) {
+      if (link.to === node && (this.#stream || !rebooting || link.from === node)) this.#empty(link)
+      else if (link.from === node && link.open) this.#notify(link)
+    }
+  }
+
+  /** To be called when who reaches whom has changed. */
+  reconnected(): void {
+    const { reaches } = this.#sim.reach
+    for (const link of this.#links.flat()) {
+      const was = link.open
+      link.open = reaches(link.from, link.to) && (!this.#stream || reaches(link.to, link.from))
+      if (link.open) for (const message of link.held.splice(0)) this.#launch(link, message, this.#usual)
+      else if (was && this.#stream) {
+        this.#empty(link)
+        if (this.#sim.up(link.from)) this.#notify(link)
+      }
+    }
+  }
+
+  #sending({ from, to }: Link, message: string): Sending {
+    const at = this.#sim.clock.now()
+    const name = linkOf({ from, to, message })
+    const before = this.#latest.get(name)
+    const sending = { at, from, to, message, nth: before?.at === at ? before.nth + 1 : 0 }
+    this.#latest.set(name, sending)
+    return sending
+  }
+
+  #launch(link: Link, message: Named, ms: number): void {
+    const recall = this.#sim.clock.at(this.#arrival(link, ms), () => {
+      link.flying.delete(recall)
+      if (link.open) this.#sim.deliver(link.from, link.to, message)
+      else if (!this.#model.delay && !this.#model.world.running) link.held.push(message)
+    })
+    link.flying.add(recall)
+  }
+
+  #notify(link: Link): void {
+    const { notice } = this.#model.world
+    if (notice && this.#sim.up(link.to))
+      this.#sim.at(link.to, this.#arrival(link, this.#usual), () =>
+        this.#sim.hear(link.to, signalOf(notice, [link.from])),
+      )
+  }
+
+  #arrival(link: Link, ms: number): number {
+    link.last = Math.max(this.#stream ? link.last : 0, this.#sim.clock.now() + ms)
+    return link.last
+  }
+
+  #empty(link: Link): void {
+    for (const recall of link.flying) recall()
+    link.flying.clear()
+    link.held.length = 0
+  }
+}

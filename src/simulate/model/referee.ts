@@ -1,0 +1,155 @@
+import { Breach, type Named, type NodeId } from '../../core/machine.ts'
+import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
+import type { ClosedModel, ClosedProperty, Obligation, View } from '../../explore/model/closed.ts'
+import { propertyValueOf } from '../../explore/state/property-evaluator.ts'
+import { fieldOf, simView } from '../drill-properties.ts'
+import type { Sim } from '../sim.ts'
+import { type Watching, watchers } from '../sim-monitors.ts'
+
+export interface Violation {
+  /** A property or assertion of the model, or `breach`, `unhandled`, `codec`, `app`. */
+  readonly property: string
+  readonly why: string
+  /** Simulated milliseconds. */
+  readonly at: number
+  /** The `within` bound that the run had left before. A search stops there; real nodes do not. */
+  readonly beyond?: string
+}
+
+/** Holds one simulated run against the properties and monitors of its model, and keeps the first violation. */
+export class Referee {
+  violation: Violation | undefined
+  /** The `sometimes` properties that came true, and `begins` if it did. */
+  readonly seen = new Set<ClosedProperty>()
+  /** The liveness properties that wait for something, with what for by its key. */
+  readonly owed = new Map<ClosedProperty, Map<string, Obligation>>()
+  readonly #model: ClosedModel
+  readonly #sim: Sim
+  readonly #monitors: Watching
+  readonly #view: View
+  /** By node. */
+  readonly #read: readonly (readonly ReadField[])[]
+  readonly #states = new Map<NodeId, NodeState>()
+  /** Those whose value may have changed since they were asked. */
+  readonly #stale = new Set<ClosedProperty>()
+  /** As a search does, properties are judged from where the model `begins`. */
+  begun = false
+  #beyond: ClosedProperty | undefined
+
+  constructor(model: ClosedModel, sim: Sim) {
+    this.#model = model
+    this.#sim = sim
+    const machines = model.monitors.map(one => one.machine)
+    this.#monitors = watchers(machines, name => machines.find(one => one.name === name) as never)
+    this.#view = simView(model.nodes, () => sim, this.#monitors.field)
+    this.#read = model.nodes.map(node => fieldsRead(node, model.properties))
+    this.changed()
+  }
+
+  fail(property: string, why: string): void {
+    this.violation ??= { property, why, at: this.#sim.clock.now(), ...(this.#beyond && { beyond: this.#beyond.name }) }
+  }
+
+  step(node: NodeId, step: NodeStep): void {
+    const before = this.#states.get(node)
+    this.#states.set(node, step.state)
+    const now = step.state
+    for (const { machine, name, readers } of this.#read[node - 1] ?? []) {
+      if (
+        before &&
+        (before[machine] === now[machine] || fieldOf(before, machine, name) === fieldOf(now, machine, name))
+      )
+        continue
+      for (const one of readers) this.#stale.add(one)
+    }
+    for (const one of this.#model.properties) if (one.reads.monitors || one.goal?.reads.monitors) this.#stale.add(one)
+    this.#guarded(() => this.#monitors.step(node, step))
+  }
+
+  /** A signal of the world, for the monitors. */
+  hear(node: NodeId, signal: Named): void {
+    this.#guarded(() => this.#monitors.hear(signal, node))
+    this.changed()
+  }
+
+  /** Something other than a step has happened. */
+  changed(): void {
+    for (const one of this.#model.properties) this.#stale.add(one)
+  }
+
+  /** To be called in each state that a search would see. */
+  judge(): void {
+    this.#guarded(() => {
+      const { begins, bounds } = this.#model
+      if (!this.begun && begins?.evaluate(this.#view) === false) return
+      for (const one of this.#stale) this.#ask(one)
+      if (this.#stale.size > 0) this.#stale.clear()
+      this.#beyond ??= bounds.find(one => propertyValueOf(() => one.evaluate(this.#view)) === false)
+      this.begun = true
+      if (begins) this.seen.add(begins)
+    })
+  }
+
+  /** Nothing will ever happen again: what is owed now stays so. */
+  atRest(): void {
+    for (const [one, open] of this.owed)
+      for (const { instance } of open.values())
+        this.fail(one.name, `${placed(one)}${instance && `, with ${instance}`}, but all nodes are quiescent`)
+  }
+
+  #ask(one: ClosedProperty): void {
+    if (one.temporal === 'refines') return
+    if (one.temporal === 'always') {
+      if (!one.evaluate(this.#view)) this.fail(one.name, placed(one))
+    } else if (one.temporal !== 'sometimes') this.#follow(one)
+    else if (!this.seen.has(one) && one.evaluate(this.#view)) this.seen.add(one)
+  }
+
+  #follow(one: ClosedProperty): void {
+    const open = this.owed.get(one) ?? new Map<string, Obligation>()
+    // What is to come `eventually` is due once, in the first state.
+    if (one.temporal !== 'eventually' || !this.begun) for (const due of dueIn(this.#view, one)) open.set(due.key, due)
+    for (const { key, met } of open.values()) if (propertyValueOf(() => met(this.#view)) === true) open.delete(key)
+    if (open.size > 0) this.owed.set(one, open)
+    else this.owed.delete(one)
+  }
+
+  #guarded(act: () => void): void {
+    try {
+      act()
+    } catch (error) {
+      if (!(error instanceof Breach)) throw error
+      this.fail('breach', error.message)
+    }
+    const broken = this.#monitors.broken()
+    if (broken) this.fail(broken.property, `${broken.site}, at node ${broken.node}`)
+  }
+}
+
+function dueIn(view: View, { each, goal, evaluate }: ClosedProperty): readonly Obligation[] {
+  if (each) return each(view)
+  return goal && !evaluate(view) ? [] : [{ key: '', instance: '', met: goal?.evaluate ?? evaluate }]
+}
+
+interface ReadField {
+  /** Its place in the stack. */
+  readonly machine: number
+  readonly name: string
+  readonly readers: ClosedProperty[]
+}
+
+function fieldsRead({ stack }: Node, properties: readonly ClosedProperty[]): ReadField[] {
+  const fields = new Map<string, ReadField>()
+  for (const property of properties)
+    for (const { machine, name } of [...property.reads.fields, ...(property.goal?.reads.fields ?? [])]) {
+      const key = `${machine}.${name}`
+      if (!fields.has(key))
+        fields.set(key, { machine: stack.machines.findIndex(one => one.name === machine), name, readers: [] })
+      fields.get(key)?.readers.push(property)
+    }
+  return [...fields.values()].filter(one => one.machine >= 0)
+}
+
+function placed({ file, line, text }: ClosedProperty): string {
+  return `${file}:${line}: ${text}`
+}
