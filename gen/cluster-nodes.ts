@@ -237,7 +237,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '4e14826d7cb78bef0fe909ff5eceb144d0b88ab9d2d4c53d1b735fe9bcec149a',
+  hash: '6afc57b6c5282eaf3377838337a09016e09dc20fa4672321a5c4d5ad04f84342',
   config: settings.fields,
   phases: [],
   state: rules.state,

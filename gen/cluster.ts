@@ -89,6 +89,7 @@ import {
   OwnShape,
   begun,
   busy,
+  cancelsMonitors,
   cleaned,
   ended,
   failed,
@@ -98,6 +99,7 @@ import {
   isNews,
   isProbe,
   marked,
+  outcomesOf,
   outdated,
   ownOf,
   sameResource,
@@ -228,17 +230,17 @@ const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = parti
 
 /**
  * A sequence number in the total order: a ring, and the number of events counted on it so far.
- * (spec/cluster.mu:68)
+ * (spec/cluster.mu:69)
  */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
- * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster.mu:72)
+ * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster.mu:73)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster.mu:74) */
+/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster.mu:75) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
@@ -248,7 +250,7 @@ export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
  * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
  * - `defined`: for each resource, the revision at which its parameters last changed.
  * - `imported`: the revision that was taken over from a release that stored no lineage.
- * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster.mu:82)
+ * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster.mu:83)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -261,7 +263,7 @@ export type Configuration = Rec & {
 
 /**
  * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
- * (spec/cluster.mu:91)
+ * (spec/cluster.mu:92)
  */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
@@ -278,7 +280,7 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `cleanups`: resources on the sender whose cleanup is still to be done.
  * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
  * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
- * (spec/cluster.mu:105)
+ * (spec/cluster.mu:106)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -294,7 +296,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster.mu:120) */
+/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster.mu:121) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -315,7 +317,7 @@ export type Order =
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster.mu:147)
+ * was sent on an earlier ring. (spec/cluster.mu:148)
  */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
@@ -378,34 +380,34 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** Multicasts a message to all members, including this one. (spec/cluster.mu:223) */
+/** Multicasts a message to all members, including this one. (spec/cluster.mu:224) */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** Delivers a message, in the ring's total order. (spec/cluster.mu:225) */
+/** Delivers a message, in the ring's total order. (spec/cluster.mu:226) */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster.mu:231)
+ * (spec/cluster.mu:232)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** The result of `Run`. (spec/cluster.mu:233) */
+/** The result of `Run`. (spec/cluster.mu:234) */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Comes before the `Ended` of a stop whose agent asks for settling stops. (spec/cluster.mu:235) */
+/** Comes before the `Ended` of a stop whose agent asks for settling stops. (spec/cluster.mu:236) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
- * other parameters than the stored CIB has. (spec/cluster.mu:238)
+ * other parameters than the stored CIB has. (spec/cluster.mu:239)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * Asks which of these instances differ from the CIB only in parameters that their agents can reload.
- * (spec/cluster.mu:240)
+ * (spec/cluster.mu:241)
  */
 export type CompareParameters = Rec & {
   readonly kind: 'CompareParameters'
@@ -413,7 +415,7 @@ export type CompareParameters = Rec & {
   readonly instances: SortedSet<Instance>
 }
 
-/** The answer to `CompareParameters`. (spec/cluster.mu:242) */
+/** The answer to `CompareParameters`. (spec/cluster.mu:243) */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly place: Place
@@ -422,46 +424,46 @@ export type ParametersCompared = Rec & {
 
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
- * unless it is valid for one ring only (`isPerishable` in `cluster/replication`). (spec/cluster.mu:245)
+ * unless it is valid for one ring only (`isPerishable` in `cluster/replication`). (spec/cluster.mu:246)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** The answer to `Ask`. `done` means that all members have applied the request. (spec/cluster.mu:247) */
+/** The answer to `Ask`. `done` means that all members have applied the request. (spec/cluster.mu:248) */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:248 */
+/** spec/cluster.mu:249 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** The time in seconds, given periodically so that failures expire. (spec/cluster.mu:250) */
+/** The time in seconds, given periodically so that failures expire. (spec/cluster.mu:251) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster.mu:252)
+ * (spec/cluster.mu:253)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster.mu:254) */
+/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster.mu:255) */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster.mu:256) */
+/** The cluster reports this node as fenced, although it still runs. (spec/cluster.mu:257) */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
 /**
  * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster.mu:258)
+ * (spec/cluster.mu:259)
  */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster.mu:263) */
+/** To replication, at startup: the CIB to use if none is stored. (spec/cluster.mu:264) */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** From replication, at startup: the stored CIB. (spec/cluster.mu:265) */
+/** From replication, at startup: the stored CIB. (spec/cluster.mu:266) */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
 /**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster.mu:268)
+ * this node's previous configuration. (spec/cluster.mu:269)
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -471,26 +473,26 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster.mu:270)
+ * (spec/cluster.mu:271)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster.mu:272) */
+/** From replication: the configuration has changed on the current ring. (spec/cluster.mu:273) */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster.mu:274) */
+/** From replication: apply a request that does not change the configuration. (spec/cluster.mu:275) */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: the granted tickets. The value is true for a ticket on standby. (spec/cluster.mu:276) */
+/** From the leases: the granted tickets. The value is true for a ticket on standby. (spec/cluster.mu:277) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
 /**
  * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster.mu:278)
+ * (spec/cluster.mu:279)
  */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
@@ -499,11 +501,11 @@ export type AttributesAre = Rec & {
 
 /**
  * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster.mu:280)
+ * (spec/cluster.mu:281)
  */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
-/** To the fence scheduler: an operator on node `origin` has asked to fence `node`. (spec/cluster.mu:282) */
+/** To the fence scheduler: an operator on node `origin` has asked to fence `node`. (spec/cluster.mu:283) */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
   readonly node: NodeId
@@ -513,13 +515,13 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster.mu:284)
+ * (spec/cluster.mu:285)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
- * was computed from, since the configuration may change again in the same step. (spec/cluster.mu:287)
+ * was computed from, since the configuration may change again in the same step. (spec/cluster.mu:288)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -530,23 +532,23 @@ export type Planned = Rec & {
 
 /**
  * To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
- * (spec/cluster.mu:289)
+ * (spec/cluster.mu:290)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:290 */
+/** spec/cluster.mu:291 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster.mu:292) */
+/** From the executor: the result of an operation. (spec/cluster.mu:293) */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** To the executor: emit `Released` once the running agents have ended. (spec/cluster.mu:294) */
+/** To the executor: emit `Released` once the running agents have ended. (spec/cluster.mu:295) */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster.mu:298)
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster.mu:299)
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -557,28 +559,28 @@ export type Expecting = Rec & {
   readonly redefined: boolean
 }
 
-/** To `cluster/remote-nodes`: a command for a satellite, which its parent forwards. (spec/cluster.mu:300) */
+/** To `cluster/remote-nodes`: a command for a satellite, which its parent forwards. (spec/cluster.mu:301) */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster.mu:302)
+ * (spec/cluster.mu:303)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster.mu:304)
+ * (spec/cluster.mu:305)
  */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster.mu:306) */
+/** A satellite has reported its whole state. (spec/cluster.mu:307) */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster.mu:308) */
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster.mu:309) */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster.mu:310) */
+/** The result of an operation on a satellite. (spec/cluster.mu:311) */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -586,18 +588,18 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** A satellite wants to shut down. (spec/cluster.mu:312) */
+/** A satellite wants to shut down. (spec/cluster.mu:313) */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
 /**
  * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster.mu:314)
+ * (spec/cluster.mu:315)
  */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster.mu:316)
+ * (spec/cluster.mu:317)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
@@ -1216,31 +1218,31 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
  */
 export const farewell: number = 0
 
-/** spec/cluster.mu:318 */
+/** spec/cluster.mu:319 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '318:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '319:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster.mu:319 */
+/** spec/cluster.mu:320 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster.mu:322) */
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster.mu:323) */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster.mu:328) */
+/** A boolean as the value of an attribute. (spec/cluster.mu:329) */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster.mu:332) */
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster.mu:333) */
 export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap<string, AttributeValue>>): Cluster {
   let cluster: Cluster = given2
   for (const [n, h] of pairs(keepKeys(given2.hosts, keysOf(written)))) {
@@ -1249,8 +1251,8 @@ export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '335:44'), valueAt(written, n, '335:64')),
-          '335:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '336:44'), valueAt(written, n, '336:64')),
+          '336:5',
         ),
       }),
     })
@@ -1610,88 +1612,88 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:455 */
+/** spec/cluster.mu:456 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:456 */
+/** spec/cluster.mu:457 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(165, probes)
+  state.inherited = x.wrote(168, probes)
 }
 
-/** spec/cluster.mu:457 */
+/** spec/cluster.mu:458 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(166, alter(state.replica, { cluster }))
+  state.replica = x.wrote(169, alter(state.replica, { cluster }))
 }
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
- * (spec/cluster.mu:462)
+ * (spec/cluster.mu:463)
  */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(167, emptySet<NodeId>())
+  state.members = x.wrote(170, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:466 */
+/** spec/cluster.mu:467 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(168, installed)
-  state.members = x.wrote(169, all)
+  state.ring = x.wrote(171, installed)
+  state.members = x.wrote(172, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
- * `AllKnowSatellites`. (spec/cluster.mu:480)
+ * `AllKnowSatellites`. (spec/cluster.mu:481)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    170,
+    173,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(171, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(174, size(satellitesOf(cluster)) === 0)) {
     bring(x)
   }
 }
 
-/** spec/cluster.mu:485 */
+/** spec/cluster.mu:486 */
 function onAllKnowSatellites(x: ControllerWork): void {
   bring(x)
 }
 
-/** spec/cluster.mu:533 */
+/** spec/cluster.mu:534 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(172, now !== state.quorate)) return x.refuse(172) // it is as it was
-  state.quorate = x.wrote(173, now)
-  if (x.asked(174, has(keysOf(state.reports), self))) {
+  if (!x.asked(175, now !== state.quorate)) return x.refuse(175) // it is as it was
+  state.quorate = x.wrote(176, now)
+  if (x.asked(177, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster.mu:540)
+ * (spec/cluster.mu:541)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(175, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(176, put(state.reports, from2, report))
-        if (x.asked(177, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(178, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(179, put(state.reports, from2, report))
+        if (x.asked(180, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(178, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(181, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -1699,31 +1701,31 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'InDoubt') {
       const { ring: theirs2, resources } = word
-      if (x.asked(179, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(180, union(state.doubts, resources))
+      if (x.asked(182, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(183, union(state.doubts, resources))
         break matched
       }
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(181, has(keysOf(state.reports), from2))) {
+      if (x.asked(184, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          182,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '548:53'), { quorate: now })),
+          185,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '549:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(183, has(keysOf(state.reports), from2))) {
+      if (x.asked(186, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          184,
+          187,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '549:55'), {
-              own: after(x, valueAt(state.reports, from2, '549:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '550:55'), {
+              own: after(x, valueAt(state.reports, from2, '550:82').own, job, ending),
             }),
           ),
         )
@@ -1732,18 +1734,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(185, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(188, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          186,
+          189,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '551:9'), {
+            alter(valueAt(state.reports, from2, '552:9'), {
               absences: put(
-                valueAt(state.reports, from2, '551:9').absences,
+                valueAt(state.reports, from2, '552:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '551:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '552:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1751,8 +1753,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(187, from2 === self)) {
-          state.fenced = x.wrote(188, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(190, from2 === self)) {
+          state.fenced = x.wrote(191, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1769,7 +1771,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:615 */
+/** spec/cluster.mu:616 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1780,14 +1782,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(189, done2)) {
+      if (x.asked(192, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(190, done3)) {
+      if (x.asked(193, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1799,10 +1801,10 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(191, has(keysOf(state.reports), from2))) {
+      if (x.asked(194, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          192,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '622:9'), { quorate: now })),
+          195,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '623:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1810,28 +1812,28 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'CanReload') {
       const { place: asked, instances } = word
-      if (x.asked(193, same(get(state.comparing, from2), asked))) {
-        state.comparing = x.wrote(194, dropKeys(state.comparing, setOf<NodeId>([from2])))
-        state.reloadable = x.wrote(195, put(state.reloadable, from2, instances))
+      if (x.asked(196, same(get(state.comparing, from2), asked))) {
+        state.comparing = x.wrote(197, dropKeys(state.comparing, setOf<NodeId>([from2])))
+        state.reloadable = x.wrote(198, put(state.reloadable, from2, instances))
         break matched
       }
     }
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        196,
+        199,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(197, size(state.index.flying) === 0)) {
-        state.stale = x.wrote(198, true)
+      if (x.asked(200, size(state.index.flying) === 0)) {
+        state.stale = x.wrote(201, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(199, false)
-      state.fresh = x.wrote(200, false)
+      state.waits = x.wrote(202, false)
+      state.fresh = x.wrote(203, false)
       break matched
     }
     {
@@ -1842,27 +1844,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:725 */
+/** spec/cluster.mu:726 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(201, self === min(state.members, '726:18'))) return x.refuse(201) // the first member says it
+  if (!x.asked(204, self === min(state.members, '727:18'))) return x.refuse(204) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:731 */
+/** spec/cluster.mu:732 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(202, size(state.members) !== 0 && self === min(state.members, '732:36'))) return x.refuse(202)
+  if (!x.asked(205, size(state.members) !== 0 && self === min(state.members, '733:36'))) return x.refuse(205)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:735 */
+/** spec/cluster.mu:736 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:739 */
+/** spec/cluster.mu:740 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1882,14 +1884,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(203, !has(online(x), node2))) {
+      if (x.asked(206, !has(online(x), node2))) {
         fencedAt(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(204, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(207, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1909,61 +1911,61 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(205, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(208, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:807 */
+/** spec/cluster.mu:808 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(206, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(207, true)
+  if (x.asked(209, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(210, true)
   }
   state.replica = x.wrote(
-    208,
+    211,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(209, state.phase === 'Acting')) {
+  if (x.asked(212, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:813 */
+/** spec/cluster.mu:814 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(210, !same(written, state.attributes))) return x.refuse(210) // nothing has changed
-  state.attributes = x.wrote(211, written)
-  state.stale = x.wrote(212, true)
-  if (x.asked(213, state.phase === 'Acting')) {
+  if (!x.asked(213, !same(written, state.attributes))) return x.refuse(213) // nothing has changed
+  state.attributes = x.wrote(214, written)
+  state.stale = x.wrote(215, true)
+  if (x.asked(216, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:820 */
+/** spec/cluster.mu:821 */
 function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
   x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
 }
 
-/** spec/cluster.mu:824 */
+/** spec/cluster.mu:825 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(214, state.phase === 'Acting')) return x.refuse(214) // only a ring that serves changes it
+  if (!x.asked(217, state.phase === 'Acting')) return x.refuse(217) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '829:31').unprobed,
+      valueAt(state.reports, n, '830:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        215,
+        218,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '830:9'), {
-            unprobed: without(valueAt(state.reports, n, '830:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '831:9'), {
+            unprobed: without(valueAt(state.reports, n, '831:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1977,21 +1979,21 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
 
 /**
  * The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
- * (spec/cluster.mu:898)
+ * (spec/cluster.mu:899)
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, '899:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '900:13')
   state.replica = x.wrote(
-    216,
+    219,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            present(itemAt(state.replica.cluster.cib.nodes, h, '900:45'), theirs),
-            '900:5',
+            present(itemAt(state.replica.cluster.cib.nodes, h, '901:45'), theirs),
+            '901:5',
           ),
         }),
       }),
@@ -2004,92 +2006,92 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(217, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(220, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(218, true)
-  state.stale = x.wrote(219, true)
+  state.held = x.wrote(221, true)
+  state.stale = x.wrote(222, true)
 }
 
-/** The satellite's operations in flight are no longer waited for. (spec/cluster.mu:909) */
+/** The satellite's operations in flight are no longer waited for. (spec/cluster.mu:910) */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
-  if (!x.asked(220, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(220) // it was removed
-  const h = valueAt(state.replica.cluster.hosts, node, '911:13')
+  if (!x.asked(223, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(223) // it was removed
+  const h = valueAt(state.replica.cluster.hosts, node, '912:13')
   state.replica = x.wrote(
-    221,
+    224,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            absent(itemAt(state.replica.cluster.cib.nodes, h, '912:44')),
-            '912:5',
+            absent(itemAt(state.replica.cluster.cib.nodes, h, '913:44')),
+            '913:5',
           ),
         }),
       }),
     }),
   )
   for (const ids of state.index.flying.values) {
-    if (x.asked(222, hostOf(valueAt(state.steps, min(ids, '914:23'), '914:17')) === h)) {
+    if (x.asked(225, hostOf(valueAt(state.steps, min(ids, '915:23'), '915:17')) === h)) {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(223, true)
-  state.stale = x.wrote(224, true)
+  state.held = x.wrote(226, true)
+  state.stale = x.wrote(227, true)
 }
 
-/** spec/cluster.mu:919 */
+/** spec/cluster.mu:920 */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    225,
+    228,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    226,
+    229,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
 
-/** spec/cluster.mu:923 */
+/** spec/cluster.mu:924 */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
   ranAt(x, node, job, ending)
   go(x)
 }
 
-/** spec/cluster.mu:927 */
+/** spec/cluster.mu:928 */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
   retire(x, node)
   go(x)
 }
 
-/** spec/cluster.mu:931 */
+/** spec/cluster.mu:932 */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
-  if (!x.asked(227, state.held || !same(without2, state.unheard))) return x.refuse(227) // it goes on already
-  if (x.asked(228, !same(without2, state.unheard))) {
-    state.stale = x.wrote(229, true)
+  if (!x.asked(230, state.held || !same(without2, state.unheard))) return x.refuse(230) // it goes on already
+  if (x.asked(231, !same(without2, state.unheard))) {
+    state.stale = x.wrote(232, true)
   }
-  state.held = x.wrote(230, false)
-  state.unheard = x.wrote(231, without2)
+  state.held = x.wrote(233, false)
+  state.unheard = x.wrote(234, without2)
   go(x)
 }
 
-/** spec/cluster.mu:946 */
+/** spec/cluster.mu:947 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(232, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(232) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '948:5'))
+  if (!x.asked(235, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(235) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '949:5'))
 }
 
 /**
  * The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
- * (spec/cluster.mu:966)
+ * (spec/cluster.mu:967)
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(233, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(236, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -2097,37 +2099,37 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** The `farewell` barrier has been answered, so the node can exit. (spec/cluster.mu:976) */
+/** The `farewell` barrier has been answered, so the node can exit. (spec/cluster.mu:977) */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(234, id === farewell)) return x.refuse(234) // it is for the host
+  if (!x.asked(237, id === farewell)) return x.refuse(237) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster.mu:1217)
+ * (spec/cluster.mu:1232)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(235, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(235)
-  state.own = x.wrote(236, after(x, state.own, job, ending))
+  if (!x.asked(238, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(238)
+  state.own = x.wrote(239, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster.mu:1224)
+ * (spec/cluster.mu:1239)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(237, done2 && action !== 'on')) {
-    state.fenced = x.wrote(238, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(240, done2 && action !== 'on')) {
+    state.fenced = x.wrote(241, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:471 */
+/** spec/cluster.mu:472 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -2136,7 +2138,7 @@ function suspend(x: ControllerWork): void {
   x.cancel(enough)
 }
 
-/** Multicasts this node's status report for the new ring. (spec/cluster.mu:488) */
+/** Multicasts this node's status report for the new ring. (spec/cluster.mu:489) */
 function bring(x: ControllerWork): void {
   const { self, state } = x
   if (!x.asked(3, size(state.members) !== 0)) return // the ring has ended
@@ -2158,8 +2160,8 @@ function bring(x: ControllerWork): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '495:44')),
-              '495:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '496:44')),
+              '496:7',
             ),
           }),
         }),
@@ -2170,8 +2172,8 @@ function bring(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '502:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '500:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '503:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '501:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const mine = Report$({
     quorate: state.quorate,
@@ -2197,7 +2199,7 @@ function bring(x: ControllerWork): void {
 
 /**
  * Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
- * only configured resources, with their current parameters. (spec/cluster.mu:523)
+ * only configured resources, with their current parameters. (spec/cluster.mu:524)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -2212,7 +2214,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster.mu:560)
+ * (spec/cluster.mu:561)
  */
 function begin(x: ControllerWork): void {
   const { config, state } = x
@@ -2220,29 +2222,29 @@ function begin(x: ControllerWork): void {
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(14, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '565:28'), valueAt(state.reports, n, '565:42').own)
+      const node = present(itemAt(cib.nodes, h, '566:28'), valueAt(state.reports, n, '566:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '566:28').departed ? departed(node) : node, '566:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '567:28').departed ? departed(node) : node, '567:9'),
       })
     } else {
       state.seen = x.wrote(
         15,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '568:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '569:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '570:11'),
+            itemAt(cib.nodes, h, '571:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '571:12')
+                r2 => valueAt(r2.absences, n, '572:12')
               ),
             ),
-            valueAt(state.seen, n, '572:11'),
+            valueAt(state.seen, n, '573:11'),
           ),
-          '569:9',
+          '570:9',
         ),
       })
     }
@@ -2256,9 +2258,9 @@ function begin(x: ControllerWork): void {
   )
   state.doubted = x.wrote(18, state.doubts)
   state.doubts = x.wrote(19, emptySet<string>())
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '580:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '581:16') })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '582:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '583:51')) })
   state.replica = x.wrote(
     20,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -2280,7 +2282,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** Writes the ring's quorum to the replica, and aborts the transition. (spec/cluster.mu:605) */
+/** Writes the ring's quorum to the replica, and aborts the transition. (spec/cluster.mu:606) */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2302,7 +2304,7 @@ function recount(x: ControllerWork): void {
   expect(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster.mu:645) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster.mu:646) */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2313,8 +2315,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '646:48'), now),
-            '646:5',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '647:48'), now),
+            '647:5',
           ),
         }),
       }),
@@ -2324,7 +2326,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster.mu:650)
+ * (spec/cluster.mu:651)
  */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
@@ -2336,8 +2338,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '653:9'), {
-            own: after(x, valueAt(state.reports, from2, '653:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '654:9'), {
+            own: after(x, valueAt(state.reports, from2, '654:36').own, job, ending),
           }),
         ),
       )
@@ -2354,7 +2356,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
     )
     const deed = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, deed) ?? emptySet<number>()
-    const reprobe = mine.items.some(id => isReprobe(valueAt(state.steps, id, '660:52')))
+    const reprobe = mine.items.some(id => isReprobe(valueAt(state.steps, id, '661:52')))
     finish(x, mine)
     if (x.asked(33, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
@@ -2370,24 +2372,24 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** Updates `reloadable` after an operation. (spec/cluster.mu:674) */
+/** Updates `reloadable` after an operation. (spec/cluster.mu:675) */
 function followReload(x: ControllerWork, node: NodeId, job: Job): void {
   const { state } = x
   const instance = Instance$({ name: job.name, number: job.number })
   if (x.asked(38, job.task === 'reload-agent')) {
     state.reloadable = x.wrote(
       39,
-      put(state.reloadable, node, without(valueAt(state.reloadable, node, '676:57'), setOf<Instance>([instance]))),
+      put(state.reloadable, node, without(valueAt(state.reloadable, node, '677:57'), setOf<Instance>([instance]))),
     )
   }
-  if (x.asked(40, job.task === 'demote' && has(valueAt(state.reloadable, node, '678:45'), instance))) {
+  if (x.asked(40, job.task === 'demote' && has(valueAt(state.reloadable, node, '679:45'), instance))) {
     state.stale = x.wrote(41, true)
   }
 }
 
 /**
  * After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
- * migrations or repeated probes are complete. (spec/cluster.mu:683)
+ * migrations or repeated probes are complete. (spec/cluster.mu:684)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
@@ -2408,12 +2410,12 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   }
 }
 
-/** Records that a node has been fenced: it is down and clean, and runs no resources. (spec/cluster.mu:693) */
+/** Records that a node has been fenced: it is down and clean, and runs no resources. (spec/cluster.mu:694) */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(48, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(49, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '696:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '697:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     50,
@@ -2423,8 +2425,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '698:42')),
-            '698:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '699:42')),
+            '699:5',
           ),
         }),
       }),
@@ -2443,17 +2445,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster.mu:714) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster.mu:715) */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     54,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '715:36').action === 'on' &&
+      valueAt(state.fencing, node, '716:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '717:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '718:13')
   finish(
     x,
     setOf<number>(
@@ -2472,7 +2474,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
- * transition may be missing or aborted. (spec/cluster.mu:757)
+ * transition may be missing or aborted. (spec/cluster.mu:758)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -2483,7 +2485,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
         ? barredOn(decided(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '762:30'), action), {
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '763:30'), action), {
     delay: 0,
     barred: unusable,
   })
@@ -2492,7 +2494,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
 
 /**
  * Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
- * The resource need not be configured any more. (spec/cluster.mu:768)
+ * The resource need not be configured any more. (spec/cluster.mu:769)
  */
 function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -2501,8 +2503,8 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
     setOf<string>([resource]),
     setOf<string>(
       indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '775:46').name === resource)
-      ).map(e => itemAt(cib.resources, e, '773:11').name),
+        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '776:46').name === resource)
+      ).map(e => itemAt(cib.resources, e, '774:11').name),
     ),
   )
   for (const name2 of names.items) {
@@ -2528,7 +2530,7 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
 
 /**
  * Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
- * resource could be removed or changed in between, and would never be found. (spec/cluster.mu:790)
+ * resource could be removed or changed in between, and would never be found. (spec/cluster.mu:791)
  */
 function eraseHistories(x: ControllerWork): void {
   const { self, state } = x
@@ -2540,18 +2542,18 @@ function eraseHistories(x: ControllerWork): void {
       h,
       EraseHistories$({
         kind: 'EraseHistories',
-        names: valueAt(state.cleanups, n, '794:39'),
-        kept: spared(known(x, h), valueAt(state.cleanups, n, '794:75'), underDeadman(cib), cib),
+        names: valueAt(state.cleanups, n, '795:39'),
+        kept: spared(known(x, h), valueAt(state.cleanups, n, '795:75'), underDeadman(cib), cib),
       }),
     )
-    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '795:34'), underDeadman(cib), cib))
+    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '796:34'), underDeadman(cib), cib))
   }
   state.cleanups = x.wrote(62, keepKeys(state.cleanups, state.unheard))
 }
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster.mu:801)
+ * (spec/cluster.mu:802)
  */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2567,7 +2569,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster.mu:840)
+ * (spec/cluster.mu:841)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2582,13 +2584,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(68, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '852:36'), '852:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '853:36'), '853:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '853:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '853:9',
+          updated(alter(itemAt(cib.nodes, h, '854:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '854:9',
         ),
       })
     } else if (x.asked(69, has(keysOf(state.reports), n))) {
@@ -2596,8 +2598,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '855:33'), valueAt(state.reports, n, '855:47').own),
-          '855:9',
+          present(itemAt(cib.nodes, h, '856:33'), valueAt(state.reports, n, '856:47').own),
+          '856:9',
         ),
       })
     }
@@ -2610,7 +2612,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '860:40')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '861:40')] as const
           ),
         ),
       ),
@@ -2627,7 +2629,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 
 /**
  * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
- * (spec/cluster.mu:877)
+ * (spec/cluster.mu:878)
  */
 function expect(x: ControllerWork, redefined: boolean): void {
   const { state } = x
@@ -2643,25 +2645,25 @@ function expect(x: ControllerWork, redefined: boolean): void {
     kind: 'Expecting',
     satellites,
     unclean: setOf<NodeId>(
-      pairs(state.remotes).filter(([h2, n2]) => !isClean(itemAt(cib.nodes, h2, '885:58'))).map(([h2, n2]) => n2),
+      pairs(state.remotes).filter(([h2, n2]) => !isClean(itemAt(cib.nodes, h2, '886:58'))).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, '887:13'),
+    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, '888:13'),
     redefined,
   }))
 }
 
-/** Sends a command to a host if it is a satellite. (spec/cluster.mu:893) */
+/** Sends a command to a host if it is a satellite. (spec/cluster.mu:894) */
 function direct(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(81, has(state.remotes, host))) {
-    x.emit(Directed$({ kind: 'Directed', node: valueAt(state.remotes, host, '894:46'), directive }))
+    x.emit(Directed$({ kind: 'Directed', node: valueAt(state.remotes, host, '895:46'), directive }))
   }
 }
 
 /**
  * Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
- * (spec/cluster.mu:952)
+ * (spec/cluster.mu:953)
  */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
@@ -2675,20 +2677,20 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(83, true)
     if (!x.asked(84, node === self)) return // another node shuts down
     state.own = x.wrote(85, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '960:9'))
+    x.arm(escalation, delay(patience(x), '961:9'))
   }
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster.mu:985)
+ * (spec/cluster.mu:986)
  */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     86,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '986:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '987:28') }),
     }),
   )
   advance(x)
@@ -2711,7 +2713,7 @@ function go(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster.mu:1002)
+ * Fencing in progress continues across transitions. (spec/cluster.mu:1003)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
@@ -2736,7 +2738,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn = 0; x.asked(99, size(next) !== 0); turn++) {
-    round(turn, 100000, '1015:5')
+    round(turn, 100000, '1016:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2747,7 +2749,7 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
-        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '1020:30'))] as const
+        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '1021:30'))] as const
       ),
     ),
   )
@@ -2755,7 +2757,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
- * (spec/cluster.mu:1024)
+ * (spec/cluster.mu:1025)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2769,17 +2771,17 @@ function takeReady(x: ControllerWork): List<number> {
     101,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
-      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '1027:71').begun),
+      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '1028:71').begun),
   )) {
     return next
   }
   return ready(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster.mu:1035) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster.mu:1036) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, '1036:20').deed)
+  const h = windowOf(valueAt(state.steps, id, '1037:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(102, isFull(x, h))) {
@@ -2794,19 +2796,19 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster.mu:1042) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster.mu:1043) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, '1043:16')
-  const limit = size(valueAt(state.backlog, host, '1044:54'))
+  let rest: List<number> = valueAt(state.backlog, host, '1044:16')
+  const limit = size(valueAt(state.backlog, host, '1045:54'))
   for (let turn = 0; x.asked(104, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, '1044:5')
+    round(turn, limit, '1045:5')
     if (x.asked(
       105,
-      has(state.steps, itemAt(rest, 0, '1046:10')) &&
-        !valueAt(state.steps, itemAt(rest, 0, '1046:41'), '1046:35').begun,
+      has(state.steps, itemAt(rest, 0, '1047:10')) &&
+        !valueAt(state.steps, itemAt(rest, 0, '1047:41'), '1047:35').begun,
     )) {
-      fire(x, itemAt(rest, 0, '1046:63'))
+      fire(x, itemAt(rest, 0, '1047:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2818,20 +2820,20 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster.mu:1053) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster.mu:1054) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(107, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
-    state.index = x.wrote(108, withoutStep(state.index, id, valueAt(state.steps, id, '1056:39')))
+    state.index = x.wrote(108, withoutStep(state.index, id, valueAt(state.steps, id, '1057:39')))
     state.steps = x.wrote(109, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
-/** Fires the `lasting` steps of an aborted transition. (spec/cluster.mu:1064) */
+/** Fires the `lasting` steps of an aborted transition. (spec/cluster.mu:1065) */
 function windDown(x: ControllerWork): void {
   for (let turn = 0; x.asked(110, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, '1065:5')
+    round(turn, 10000, '1066:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2840,7 +2842,7 @@ function windDown(x: ControllerWork): void {
 
 /**
  * Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
- * (spec/cluster.mu:1071)
+ * (spec/cluster.mu:1072)
  */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
@@ -2850,7 +2852,7 @@ function compareParameters(x: ControllerWork): void {
       keysOf(state.comparing),
     ),
   )) {
-    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '1073:34'))
+    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '1074:34'))
     if (x.asked(111, size(instances) !== 0)) {
       state.comparing = x.wrote(112, put(state.comparing, n, state.replica.place))
       if (x.asked(113, n === self)) {
@@ -2860,7 +2862,7 @@ function compareParameters(x: ControllerWork): void {
   }
 }
 
-/** Passes the set of required fencing to the fence scheduler if it has changed. (spec/cluster.mu:1082) */
+/** Passes the set of required fencing to the fence scheduler if it has changed. (spec/cluster.mu:1083) */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(114, !same(requests, state.fencing))) return // it goes on
@@ -2871,7 +2873,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
 /**
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-unheard` and `cluster/migration` require. If actions are still in flight,
- * a ticket has been lost, and only the urgent steps are taken. (spec/cluster.mu:1091)
+ * a ticket has been lost, and only the urgent steps are taken. (spec/cluster.mu:1092)
  */
 function plan(x: ControllerWork): void {
   const { state } = x
@@ -2887,8 +2889,8 @@ function plan(x: ControllerWork): void {
       nodes: replaceAt(
         cib.nodes,
         h,
-        withReloads(itemAt(cib.nodes, h, '1098:35'), valueAt(state.reloadable, n, '1098:49')),
-        '1098:7',
+        withReloads(itemAt(cib.nodes, h, '1099:35'), valueAt(state.reloadable, n, '1099:49')),
+        '1099:7',
       ),
     })
   }
@@ -2923,7 +2925,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(133, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(134, valueAt(state.vacant, ticket, '1117:10') && !done2)) {
+    if (x.asked(134, valueAt(state.vacant, ticket, '1118:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2944,29 +2946,30 @@ function plan(x: ControllerWork): void {
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
- * `steps` until their result is delivered; all other steps finish at once. (spec/cluster.mu:1148)
+ * `steps` until their result is delivered; all other steps finish at once. (spec/cluster.mu:1149)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '1149:16')
+  const step = valueAt(state.steps, id, '1150:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
-        ? has(state.remotes, it.host) && !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, '1151:51'))
+        ? has(state.remotes, it.host) && !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, '1152:51'))
         : false,
   )
   if (x.asked(140, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
     if (!x.asked(141, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
-    state.steps = x.wrote(142, put(state.steps, id, alter(valueAt(state.steps, id, '1158:7'), { begun: true })))
+    state.steps = x.wrote(142, put(state.steps, id, alter(valueAt(state.steps, id, '1159:7'), { begun: true })))
     state.index = x.wrote(143, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
     if (it2.kind === 'Runs') {
       const { host: h, job } = it2
+      abandonMonitors(x, h, job)
       learn(x, h, initiated(x, known(x, h), id, job))
       if (x.asked(144, has(state.remotes, h))) {
         direct(x, h, BeginJob$({ kind: 'BeginJob', job, action: step.action, fatal: isStartFailureFatal(x) }))
@@ -2981,7 +2984,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, '1170:13'), {
+              alter(valueAt(state.reports, n, '1172:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -3047,8 +3050,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '1203:50')),
-                '1203:9',
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '1205:50')),
+                '1205:9',
               ),
             }),
           }),
@@ -3068,17 +3071,45 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster.mu:443) */
+/**
+ * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
+ * has matched two instances of an anonymous clone to the same resource on a node. (spec/cluster.mu:1218)
+ */
+function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
+  const { state } = x
+  // no monitor is pending
+  if (!x.asked(
+    165,
+    cancelsMonitors(job) && outcomesOf(known(x, host), job).items.some(o => o.status === -1 && o.interval > 0),
+  )) return
+  for (const [deed, ids] of pairs(state.index.flying)) {
+    matched: {
+      if (deed.kind === 'Runs') {
+        const { host: h, job: other } = deed
+        if (x.asked(166, h === host && other.interval > 0 && sameResource(other, job))) {
+          finish(x, ids)
+          state.partial = x.wrote(167, true)
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+}
+
+/** This node's host index, if the CIB lists it. (spec/cluster.mu:444) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster.mu:445) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster.mu:446) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** The last transition is complete and no other is due, like Pacemaker's S_IDLE. (spec/cluster.mu:447) */
+/** The last transition is complete and no other is due, like Pacemaker's S_IDLE. (spec/cluster.mu:448) */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
     !state.stale &&
@@ -3089,24 +3120,24 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster.mu:450) */
+/** The cluster properties. (spec/cluster.mu:451) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** A node's history after the result of an operation. (spec/cluster.mu:452) */
+/** A node's history after the result of an operation. (spec/cluster.mu:453) */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster.mu:453 */
+/** spec/cluster.mu:454 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return truth(settings(x), 'start-failure-is-fatal', true)
 }
 
 /**
  * Clears the fields of a report that `begin` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster.mu:594)
+ * because the member may be added later. (spec/cluster.mu:595)
  */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3119,68 +3150,68 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster.mu:643) */
+/** A host's history in the replica. (spec/cluster.mu:644) */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '643:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '644:36'))
 }
 
-/** The members and the online satellites. (spec/cluster.mu:874) */
+/** The members and the online satellites. (spec/cluster.mu:875) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
     state.members,
     setOf<NodeId>(
-      pairs(state.remotes).filter(([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, '874:77'))).map(
+      pairs(state.remotes).filter(([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, '875:77'))).map(
         ([h, n]) => n
       ),
     ),
   )
 }
 
-/** The `shutdown-escalation` property. (spec/cluster.mu:944) */
+/** The `shutdown-escalation` property. (spec/cluster.mu:945) */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '944:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '945:29')
 }
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster.mu:998)
+ * (spec/cluster.mu:999)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:1033 */
+/** spec/cluster.mu:1034 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster.mu:1061 */
+/** spec/cluster.mu:1062 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, '1062:54').begun &&
-      !valueAt(state.steps, id, '1062:86').after.items.some(other => has(state.steps, other)),
+      !valueAt(state.steps, id, '1063:54').begun &&
+      !valueAt(state.steps, id, '1063:86').after.items.some(other => has(state.steps, other)),
   )
 }
 
-/** spec/cluster.mu:1132 */
+/** spec/cluster.mu:1133 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '1134:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '1135:13').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '1137:44'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '1138:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** A history with the operation of step `id` recorded as pending. (spec/cluster.mu:1143) */
+/** A history with the operation of step `id` recorded as pending. (spec/cluster.mu:1144) */
 function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
-    ? routed(begun(before2, job), job, valueAt(state.routes, id, '1144:58'), state.replica.cluster.cib)
+    ? routed(begun(before2, job), job, valueAt(state.routes, id, '1145:58'), state.replica.cluster.cib)
     : begun(before2, job)
 }
 
@@ -3202,245 +3233,248 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 472, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 473, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 474, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'when', file, line: 489, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 4 */ { kind: 'if', file, line: 492, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 492, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 6 */ { kind: 'assign', file, line: 493, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 7 */ { kind: 'assign', file, line: 495, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 8 */ { kind: 'assign', file, line: 497, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 9 */ { kind: 'if', file, line: 517, column: 8, text: 'doubted != {}' },
-  /* 10 */ { kind: 'if', file, line: 525, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 11 */ { kind: 'assign', file, line: 526, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 12 */ { kind: 'assign', file, line: 527, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 13 */ { kind: 'assign', file, line: 561, column: 5, text: 'become Acting', field: 'phase' },
-  /* 14 */ { kind: 'if', file, line: 564, column: 10, text: 'n in members' },
-  /* 15 */ { kind: 'assign', file, line: 568, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 16 */ { kind: 'assign', file, line: 576, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 17 */ { kind: 'assign', file, line: 577, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
-  /* 18 */ { kind: 'assign', file, line: 578, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 19 */ { kind: 'assign', file, line: 579, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 20 */ { kind: 'assign', file, line: 583, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 21 */ { kind: 'assign', file, line: 585, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 22 */ { kind: 'if', file, line: 586, column: 8, text: 'waits' },
-  /* 23 */ { kind: 'assign', file, line: 586, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 24 */ { kind: 'assign', file, line: 587, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 25 */ { kind: 'assign', file, line: 606, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 26 */ { kind: 'if', file, line: 607, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'assign', file, line: 607, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 28 */ { kind: 'assign', file, line: 608, column: 5, text: 'stale := true', field: 'stale' },
-  /* 29 */ { kind: 'assign', file, line: 646, column: 5, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 30 */ { kind: 'if', file, line: 652, column: 18, text: 'from in keys(reports)' },
-  /* 31 */ { kind: 'assign', file, line: 653, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 32 */ { kind: 'assign', file, line: 657, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 33 */ { kind: 'if', file, line: 662, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 34 */ { kind: 'if', file, line: 663, column: 12, text: 'from in keys(reloadable)' },
-  /* 35 */ { kind: 'when', file, line: 664, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 36 */ { kind: 'if', file, line: 666, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 37 */ { kind: 'assign', file, line: 667, column: 11, text: 'stale := true', field: 'stale' },
-  /* 38 */ { kind: 'if', file, line: 676, column: 8, text: 'job.task == "reload-agent"' },
-  /* 39 */ { kind: 'assign', file, line: 676, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
-  /* 40 */ { kind: 'if', file, line: 678, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
-  /* 41 */ { kind: 'assign', file, line: 678, column: 64, text: 'stale := true', field: 'stale' },
-  /* 42 */ { kind: 'if', file, line: 684, column: 8, text: 'job.task == "migrate_to"' },
-  /* 43 */ { kind: 'assign', file, line: 684, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
-  /* 44 */ { kind: 'when', file, line: 685, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
-  /* 45 */ { kind: 'when', file, line: 687, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 46 */ { kind: 'if', file, line: 689, column: 8, text: 'not stale' },
-  /* 47 */ { kind: 'assign', file, line: 689, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 48 */ { kind: 'assign', file, line: 694, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 49 */ { kind: 'when', file, line: 695, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 50 */ { kind: 'assign', file, line: 698, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 51 */ { kind: 'if', file, line: 702, column: 8, text: 'alive or over == {}' },
-  /* 52 */ { kind: 'assign', file, line: 702, column: 30, text: 'stale := true', field: 'stale' },
-  /* 53 */ { kind: 'if', file, line: 707, column: 8, text: 'node == self' },
-  /* 54 */ { kind: 'when', file, line: 715, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 55 */ { kind: 'if', file, line: 722, column: 8, text: 'node == self' },
-  /* 56 */ { kind: 'assign', file, line: 722, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 57 */ { kind: 'if', file, line: 778, column: 10, text: 'self in nodes' },
-  /* 58 */ { kind: 'assign', file, line: 778, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 59 */ { kind: 'assign', file, line: 784, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 60 */ { kind: 'assign', file, line: 785, column: 5, text: 'stale := true', field: 'stale' },
-  /* 61 */ { kind: 'assign', file, line: 792, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 62 */ { kind: 'assign', file, line: 797, column: 5, text: 'cleanups := cleanups & unheard', field: 'cleanups' },
-  /* 63 */ { kind: 'when', file, line: 802, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 64 */ { kind: 'assign', file, line: 803, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 65 */ { kind: 'assign', file, line: 804, column: 5, text: 'stale := true', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 841, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 67 */ { kind: 'assign', file, line: 842, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 68 */ { kind: 'if', file, line: 851, column: 10, text: 'n in keys(before.hosts)' },
-  /* 69 */ { kind: 'if', file, line: 854, column: 17, text: 'n in keys(reports)' },
-  /* 70 */ { kind: 'if', file, line: 859, column: 8, text: 'given.hosts != before.hosts' },
-  /* 71 */ { kind: 'assign', file, line: 860, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 72 */ { kind: 'assign', file, line: 861, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 73 */ { kind: 'if', file, line: 863, column: 8, text: 'changed != {}' },
-  /* 74 */ { kind: 'assign', file, line: 864, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 75 */ { kind: 'assign', file, line: 865, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 76 */ { kind: 'assign', file, line: 867, column: 5, text: 'stale := true', field: 'stale' },
-  /* 77 */ { kind: 'assign', file, line: 868, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 78 */ { kind: 'when', file, line: 879, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has none' },
-  /* 79 */ { kind: 'assign', file, line: 881, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 80 */ { kind: 'assign', file, line: 882, column: 5, text: 'held := true', field: 'held' },
-  /* 81 */ { kind: 'if', file, line: 894, column: 8, text: 'host in remotes' },
-  /* 82 */ { kind: 'if', file, line: 954, column: 18, text: 'node == self' },
-  /* 83 */ { kind: 'assign', file, line: 957, column: 9, text: 'stale := true', field: 'stale' },
-  /* 84 */ { kind: 'when', file, line: 958, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 85 */ { kind: 'assign', file, line: 959, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 86 */ { kind: 'assign', file, line: 986, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 87 */ { kind: 'if', file, line: 989, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 88 */ { kind: 'assign', file, line: 990, column: 7, text: 'stale := true', field: 'stale' },
-  /* 89 */ { kind: 'if', file, line: 993, column: 8, text: 'remotes != {} and idle()' },
-  /* 90 */ { kind: 'when', file, line: 1003, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 91 */ { kind: 'if', file, line: 1004, column: 8, text: 'stale' },
-  /* 92 */ { kind: 'when', file, line: 1005, column: 10, text: 'not held', reason: 'satellites have yet to report' },
-  /* 93 */ { kind: 'if', file, line: 1006, column: 8, text: 'stale and config.reloads and not underWay()' },
-  /* 94 */ { kind: 'if', file, line: 1007, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
-  /* 95 */ { kind: 'if', file, line: 1008, column: 8, text: 'stale' },
-  /* 96 */ { kind: 'assign', file, line: 1009, column: 7, text: 'due := {}', field: 'due' },
-  /* 97 */ { kind: 'assign', file, line: 1010, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 98 */ { kind: 'when', file, line: 1012, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 99 */ { kind: 'while', file, line: 1015, column: 11, text: 'next != []' },
-  /* 100 */ { kind: 'assign', file, line: 1026, column: 5, text: 'due := {}', field: 'due' },
-  /* 101 */ { kind: 'if', file, line: 1027, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 102 */ { kind: 'where', file, line: 1037, column: 21, text: 'isFull(h)' },
-  /* 103 */ { kind: 'assign', file, line: 1037, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 104 */ { kind: 'while', file, line: 1044, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 105 */ { kind: 'if', file, line: 1046, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 106 */ { kind: 'assign', file, line: 1049, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 107 */ { kind: 'assign', file, line: 1055, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 108 */ { kind: 'assign', file, line: 1056, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 109 */ { kind: 'assign', file, line: 1057, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 110 */ { kind: 'while', file, line: 1065, column: 11, text: 'unblockedLasting() != {}' },
-  /* 111 */ { kind: 'if', file, line: 1074, column: 10, text: 'instances != {}' },
-  /* 112 */ { kind: 'assign', file, line: 1075, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 113 */ { kind: 'if', file, line: 1076, column: 12, text: 'n == self' },
-  /* 114 */ { kind: 'when', file, line: 1083, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 115 */ { kind: 'assign', file, line: 1084, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 116 */ { kind: 'assign', file, line: 1092, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 117 */ { kind: 'if', file, line: 1093, column: 8, text: 'cleanups != {} and not partial' },
-  /* 118 */ { kind: 'assign', file, line: 1100, column: 5, text: 'stale := false', field: 'stale' },
-  /* 119 */ { kind: 'assign', file, line: 1104, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 120 */ { kind: 'if', file, line: 1105, column: 8, text: 'away != {}' },
-  /* 121 */ { kind: 'assign', file, line: 1105, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 122 */ { kind: 'if', file, line: 1106, column: 8, text: 'doubted != {}' },
-  /* 123 */ { kind: 'assign', file, line: 1106, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 124 */ { kind: 'if', file, line: 1107, column: 8, text: 'not partial' },
-  /* 125 */ { kind: 'assign', file, line: 1107, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 126 */ { kind: 'assign', file, line: 1108, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 127 */ { kind: 'assign', file, line: 1109, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 128 */ { kind: 'assign', file, line: 1110, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 129 */ { kind: 'assign', file, line: 1111, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 130 */ { kind: 'assign', file, line: 1112, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 131 */ { kind: 'assign', file, line: 1113, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 132 */ { kind: 'assign', file, line: 1114, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 133 */ { kind: 'assign', file, line: 1116, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 134 */ { kind: 'if', file, line: 1117, column: 10, text: 'vacant[ticket] and not done' },
-  /* 135 */ { kind: 'if', file, line: 1119, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 136 */ { kind: 'assign', file, line: 1119, column: 44, text: 'partial := true', field: 'partial' },
-  /* 137 */ { kind: 'assign', file, line: 1122, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 138 */ { kind: 'if', file, line: 1123, column: 12, text: 'remotes != {}' },
-  /* 139 */ { kind: 'assign', file, line: 1126, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 140 */ { kind: 'if', file, line: 1154, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 141 */ { kind: 'when', file, line: 1156, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 142 */ { kind: 'assign', file, line: 1158, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 143 */ { kind: 'assign', file, line: 1159, column: 7, text: 'withBegun(index, id, step.deed)', field: 'index' },
-  /* 144 */ { kind: 'if', file, line: 1164, column: 12, text: 'h in remotes' },
-  /* 145 */ { kind: 'if', file, line: 1167, column: 12, text: 'id in routes' },
-  /* 146 */ { kind: 'assign', file, line: 1167, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 147 */ { kind: 'if', file, line: 1169, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 148 */ { kind: 'assign', file, line: 1170, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 149 */ { kind: 'when', file, line: 1173, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 150 */ { kind: 'assign', file, line: 1174, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
-  /* 151 */ { kind: 'assign', file, line: 1175, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 152 */ { kind: 'when', file, line: 1181, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 153 */ { kind: 'assign', file, line: 1182, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 154 */ { kind: 'if', file, line: 1187, column: 12, text: 'forgiven(known(h), name) != known(h)' },
-  /* 155 */ { kind: 'assign', file, line: 1187, column: 51, text: 'partial := true', field: 'partial' },
-  /* 156 */ { kind: 'if', file, line: 1190, column: 12, text: 'Some(h) == place()' },
-  /* 157 */ { kind: 'assign', file, line: 1190, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 158 */ { kind: 'if', file, line: 1195, column: 12, text: 'Some(h) == place()' },
-  /* 159 */ { kind: 'assign', file, line: 1195, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 160 */ { kind: 'where', file, line: 1198, column: 25, text: 'exposed' },
-  /* 161 */ { kind: 'if', file, line: 1198, column: 39, text: 'Some(h) == place()' },
-  /* 162 */ { kind: 'assign', file, line: 1203, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 163 */ { kind: 'when', file, line: 1205, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 164 */ { kind: 'assign', file, line: 1206, column: 9, text: 'released := true', field: 'released' },
-  /* 165 */ { kind: 'assign', file, line: 456, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 166 */ { kind: 'assign', file, line: 457, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 167 */ { kind: 'assign', file, line: 464, column: 5, text: 'members := {}', field: 'members' },
-  /* 168 */ { kind: 'assign', file, line: 468, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 169 */ { kind: 'assign', file, line: 469, column: 5, text: 'members := all', field: 'members' },
-  /* 170 */ { kind: 'assign', file, line: 481, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 171 */ { kind: 'if', file, line: 483, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 172 */ { kind: 'when', file, line: 534, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 173 */ { kind: 'assign', file, line: 535, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 174 */ { kind: 'if', file, line: 536, column: 8, text: 'self in keys(reports)' },
-  /* 175 */ { kind: 'where', file, line: 542, column: 36, text: 'theirs == ring and from in members' },
-  /* 176 */ { kind: 'assign', file, line: 543, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 177 */ { kind: 'if', file, line: 544, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 178 */ { kind: 'if', file, line: 545, column: 12, text: 'members subset keys(reports)' },
-  /* 179 */ { kind: 'where', file, line: 547, column: 40, text: 'theirs == ring' },
-  /* 180 */ { kind: 'assign', file, line: 547, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 181 */ { kind: 'where', file, line: 548, column: 28, text: 'from in keys(reports)' },
-  /* 182 */ { kind: 'assign', file, line: 548, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 183 */ { kind: 'where', file, line: 549, column: 30, text: 'from in keys(reports)' },
-  /* 184 */ { kind: 'assign', file, line: 549, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 185 */ { kind: 'where', file, line: 550, column: 35, text: 'done and from in keys(reports)' },
-  /* 186 */ { kind: 'assign', file, line: 551, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 187 */ { kind: 'if', file, line: 552, column: 12, text: 'from == self' },
-  /* 188 */ { kind: 'assign', file, line: 552, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 189 */ { kind: 'where', file, line: 618, column: 35, text: 'done' },
-  /* 190 */ { kind: 'where', file, line: 619, column: 34, text: 'done' },
-  /* 191 */ { kind: 'where', file, line: 621, column: 28, text: 'from in keys(reports)' },
-  /* 192 */ { kind: 'assign', file, line: 622, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 193 */ { kind: 'where', file, line: 625, column: 41, text: 'get(comparing, from) == Some(asked)' },
-  /* 194 */ { kind: 'assign', file, line: 626, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
-  /* 195 */ { kind: 'assign', file, line: 627, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
-  /* 196 */ { kind: 'assign', file, line: 630, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 197 */ { kind: 'if', file, line: 631, column: 12, text: 'index.flying == {}' },
-  /* 198 */ { kind: 'assign', file, line: 631, column: 33, text: 'stale := true', field: 'stale' },
-  /* 199 */ { kind: 'assign', file, line: 634, column: 9, text: 'waits := false', field: 'waits' },
-  /* 200 */ { kind: 'assign', file, line: 635, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 201 */ { kind: 'when', file, line: 726, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 202 */ { kind: 'when', file, line: 732, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 203 */ { kind: 'where', file, line: 744, column: 33, text: 'node not in online()' },
-  /* 204 */ { kind: 'where', file, line: 745, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 205 */ { kind: 'if', file, line: 751, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 206 */ { kind: 'if', file, line: 808, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 207 */ { kind: 'assign', file, line: 808, column: 49, text: 'stale := true', field: 'stale' },
-  /* 208 */ { kind: 'assign', file, line: 809, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 209 */ { kind: 'if', file, line: 810, column: 8, text: 'phase == Acting' },
-  /* 210 */ { kind: 'when', file, line: 814, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 211 */ { kind: 'assign', file, line: 815, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 212 */ { kind: 'assign', file, line: 816, column: 5, text: 'stale := true', field: 'stale' },
-  /* 213 */ { kind: 'if', file, line: 817, column: 8, text: 'phase == Acting' },
-  /* 214 */ { kind: 'when', file, line: 826, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 215 */ { kind: 'assign', file, line: 830, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 216 */ { kind: 'assign', file, line: 900, column: 5, text: 'replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 217 */ { kind: 'assign', file, line: 903, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 218 */ { kind: 'assign', file, line: 905, column: 5, text: 'held := true', field: 'held' },
-  /* 219 */ { kind: 'assign', file, line: 906, column: 5, text: 'stale := true', field: 'stale' },
-  /* 220 */ { kind: 'when', file, line: 910, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it was removed' },
-  /* 221 */ { kind: 'assign', file, line: 912, column: 5, text: 'replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 222 */ { kind: 'if', file, line: 914, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 223 */ { kind: 'assign', file, line: 916, column: 5, text: 'held := true', field: 'held' },
-  /* 224 */ { kind: 'assign', file, line: 917, column: 5, text: 'stale := true', field: 'stale' },
-  /* 225 */ { kind: 'assign', file, line: 920, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 226 */ { kind: 'assign', file, line: 921, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 227 */ { kind: 'when', file, line: 932, column: 10, text: 'held or without != unheard', reason: 'it goes on already' },
-  /* 228 */ { kind: 'if', file, line: 933, column: 8, text: 'without != unheard' },
-  /* 229 */ { kind: 'assign', file, line: 933, column: 29, text: 'stale := true', field: 'stale' },
-  /* 230 */ { kind: 'assign', file, line: 934, column: 5, text: 'held := false', field: 'held' },
-  /* 231 */ { kind: 'assign', file, line: 935, column: 5, text: 'unheard := without', field: 'unheard' },
-  /* 232 */ { kind: 'when', file, line: 947, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 233 */ { kind: 'if', file, line: 967, column: 8, text: 'phase == Acting and underWay()' },
-  /* 234 */ { kind: 'when', file, line: 977, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 235 */ { kind: 'when', file, line: 1218, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 236 */ { kind: 'assign', file, line: 1219, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 237 */ { kind: 'if', file, line: 1225, column: 8, text: 'done and action != "on"' },
-  /* 238 */ { kind: 'assign', file, line: 1225, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 473, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 474, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 475, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'when', file, line: 490, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 4 */ { kind: 'if', file, line: 493, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 493, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 6 */ { kind: 'assign', file, line: 494, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 7 */ { kind: 'assign', file, line: 496, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 8 */ { kind: 'assign', file, line: 498, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 9 */ { kind: 'if', file, line: 518, column: 8, text: 'doubted != {}' },
+  /* 10 */ { kind: 'if', file, line: 526, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 11 */ { kind: 'assign', file, line: 527, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 12 */ { kind: 'assign', file, line: 528, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 13 */ { kind: 'assign', file, line: 562, column: 5, text: 'become Acting', field: 'phase' },
+  /* 14 */ { kind: 'if', file, line: 565, column: 10, text: 'n in members' },
+  /* 15 */ { kind: 'assign', file, line: 569, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 16 */ { kind: 'assign', file, line: 577, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 17 */ { kind: 'assign', file, line: 578, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
+  /* 18 */ { kind: 'assign', file, line: 579, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 19 */ { kind: 'assign', file, line: 580, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 20 */ { kind: 'assign', file, line: 584, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 21 */ { kind: 'assign', file, line: 586, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 22 */ { kind: 'if', file, line: 587, column: 8, text: 'waits' },
+  /* 23 */ { kind: 'assign', file, line: 587, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 24 */ { kind: 'assign', file, line: 588, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 25 */ { kind: 'assign', file, line: 607, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 26 */ { kind: 'if', file, line: 608, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'assign', file, line: 608, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 28 */ { kind: 'assign', file, line: 609, column: 5, text: 'stale := true', field: 'stale' },
+  /* 29 */ { kind: 'assign', file, line: 647, column: 5, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 30 */ { kind: 'if', file, line: 653, column: 18, text: 'from in keys(reports)' },
+  /* 31 */ { kind: 'assign', file, line: 654, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 32 */ { kind: 'assign', file, line: 658, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 33 */ { kind: 'if', file, line: 663, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 34 */ { kind: 'if', file, line: 664, column: 12, text: 'from in keys(reloadable)' },
+  /* 35 */ { kind: 'when', file, line: 665, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 36 */ { kind: 'if', file, line: 667, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 37 */ { kind: 'assign', file, line: 668, column: 11, text: 'stale := true', field: 'stale' },
+  /* 38 */ { kind: 'if', file, line: 677, column: 8, text: 'job.task == "reload-agent"' },
+  /* 39 */ { kind: 'assign', file, line: 677, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
+  /* 40 */ { kind: 'if', file, line: 679, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
+  /* 41 */ { kind: 'assign', file, line: 679, column: 64, text: 'stale := true', field: 'stale' },
+  /* 42 */ { kind: 'if', file, line: 685, column: 8, text: 'job.task == "migrate_to"' },
+  /* 43 */ { kind: 'assign', file, line: 685, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
+  /* 44 */ { kind: 'when', file, line: 686, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
+  /* 45 */ { kind: 'when', file, line: 688, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 46 */ { kind: 'if', file, line: 690, column: 8, text: 'not stale' },
+  /* 47 */ { kind: 'assign', file, line: 690, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 48 */ { kind: 'assign', file, line: 695, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 49 */ { kind: 'when', file, line: 696, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 50 */ { kind: 'assign', file, line: 699, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 51 */ { kind: 'if', file, line: 703, column: 8, text: 'alive or over == {}' },
+  /* 52 */ { kind: 'assign', file, line: 703, column: 30, text: 'stale := true', field: 'stale' },
+  /* 53 */ { kind: 'if', file, line: 708, column: 8, text: 'node == self' },
+  /* 54 */ { kind: 'when', file, line: 716, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 55 */ { kind: 'if', file, line: 723, column: 8, text: 'node == self' },
+  /* 56 */ { kind: 'assign', file, line: 723, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 57 */ { kind: 'if', file, line: 779, column: 10, text: 'self in nodes' },
+  /* 58 */ { kind: 'assign', file, line: 779, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 59 */ { kind: 'assign', file, line: 785, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 60 */ { kind: 'assign', file, line: 786, column: 5, text: 'stale := true', field: 'stale' },
+  /* 61 */ { kind: 'assign', file, line: 793, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 62 */ { kind: 'assign', file, line: 798, column: 5, text: 'cleanups := cleanups & unheard', field: 'cleanups' },
+  /* 63 */ { kind: 'when', file, line: 803, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 64 */ { kind: 'assign', file, line: 804, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 65 */ { kind: 'assign', file, line: 805, column: 5, text: 'stale := true', field: 'stale' },
+  /* 66 */ { kind: 'assign', file, line: 842, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 67 */ { kind: 'assign', file, line: 843, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 68 */ { kind: 'if', file, line: 852, column: 10, text: 'n in keys(before.hosts)' },
+  /* 69 */ { kind: 'if', file, line: 855, column: 17, text: 'n in keys(reports)' },
+  /* 70 */ { kind: 'if', file, line: 860, column: 8, text: 'given.hosts != before.hosts' },
+  /* 71 */ { kind: 'assign', file, line: 861, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 72 */ { kind: 'assign', file, line: 862, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 73 */ { kind: 'if', file, line: 864, column: 8, text: 'changed != {}' },
+  /* 74 */ { kind: 'assign', file, line: 865, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 75 */ { kind: 'assign', file, line: 866, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 76 */ { kind: 'assign', file, line: 868, column: 5, text: 'stale := true', field: 'stale' },
+  /* 77 */ { kind: 'assign', file, line: 869, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 78 */ { kind: 'when', file, line: 880, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has none' },
+  /* 79 */ { kind: 'assign', file, line: 882, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 80 */ { kind: 'assign', file, line: 883, column: 5, text: 'held := true', field: 'held' },
+  /* 81 */ { kind: 'if', file, line: 895, column: 8, text: 'host in remotes' },
+  /* 82 */ { kind: 'if', file, line: 955, column: 18, text: 'node == self' },
+  /* 83 */ { kind: 'assign', file, line: 958, column: 9, text: 'stale := true', field: 'stale' },
+  /* 84 */ { kind: 'when', file, line: 959, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 85 */ { kind: 'assign', file, line: 960, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 86 */ { kind: 'assign', file, line: 987, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 87 */ { kind: 'if', file, line: 990, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 88 */ { kind: 'assign', file, line: 991, column: 7, text: 'stale := true', field: 'stale' },
+  /* 89 */ { kind: 'if', file, line: 994, column: 8, text: 'remotes != {} and idle()' },
+  /* 90 */ { kind: 'when', file, line: 1004, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 91 */ { kind: 'if', file, line: 1005, column: 8, text: 'stale' },
+  /* 92 */ { kind: 'when', file, line: 1006, column: 10, text: 'not held', reason: 'satellites have yet to report' },
+  /* 93 */ { kind: 'if', file, line: 1007, column: 8, text: 'stale and config.reloads and not underWay()' },
+  /* 94 */ { kind: 'if', file, line: 1008, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
+  /* 95 */ { kind: 'if', file, line: 1009, column: 8, text: 'stale' },
+  /* 96 */ { kind: 'assign', file, line: 1010, column: 7, text: 'due := {}', field: 'due' },
+  /* 97 */ { kind: 'assign', file, line: 1011, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 98 */ { kind: 'when', file, line: 1013, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 99 */ { kind: 'while', file, line: 1016, column: 11, text: 'next != []' },
+  /* 100 */ { kind: 'assign', file, line: 1027, column: 5, text: 'due := {}', field: 'due' },
+  /* 101 */ { kind: 'if', file, line: 1028, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 102 */ { kind: 'where', file, line: 1038, column: 21, text: 'isFull(h)' },
+  /* 103 */ { kind: 'assign', file, line: 1038, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 104 */ { kind: 'while', file, line: 1045, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 105 */ { kind: 'if', file, line: 1047, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 106 */ { kind: 'assign', file, line: 1050, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 107 */ { kind: 'assign', file, line: 1056, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 108 */ { kind: 'assign', file, line: 1057, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 109 */ { kind: 'assign', file, line: 1058, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 110 */ { kind: 'while', file, line: 1066, column: 11, text: 'unblockedLasting() != {}' },
+  /* 111 */ { kind: 'if', file, line: 1075, column: 10, text: 'instances != {}' },
+  /* 112 */ { kind: 'assign', file, line: 1076, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 113 */ { kind: 'if', file, line: 1077, column: 12, text: 'n == self' },
+  /* 114 */ { kind: 'when', file, line: 1084, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 115 */ { kind: 'assign', file, line: 1085, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 116 */ { kind: 'assign', file, line: 1093, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 117 */ { kind: 'if', file, line: 1094, column: 8, text: 'cleanups != {} and not partial' },
+  /* 118 */ { kind: 'assign', file, line: 1101, column: 5, text: 'stale := false', field: 'stale' },
+  /* 119 */ { kind: 'assign', file, line: 1105, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 120 */ { kind: 'if', file, line: 1106, column: 8, text: 'away != {}' },
+  /* 121 */ { kind: 'assign', file, line: 1106, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 122 */ { kind: 'if', file, line: 1107, column: 8, text: 'doubted != {}' },
+  /* 123 */ { kind: 'assign', file, line: 1107, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 124 */ { kind: 'if', file, line: 1108, column: 8, text: 'not partial' },
+  /* 125 */ { kind: 'assign', file, line: 1108, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 126 */ { kind: 'assign', file, line: 1109, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 127 */ { kind: 'assign', file, line: 1110, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 128 */ { kind: 'assign', file, line: 1111, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 129 */ { kind: 'assign', file, line: 1112, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 130 */ { kind: 'assign', file, line: 1113, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 131 */ { kind: 'assign', file, line: 1114, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 132 */ { kind: 'assign', file, line: 1115, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 133 */ { kind: 'assign', file, line: 1117, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 134 */ { kind: 'if', file, line: 1118, column: 10, text: 'vacant[ticket] and not done' },
+  /* 135 */ { kind: 'if', file, line: 1120, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 136 */ { kind: 'assign', file, line: 1120, column: 44, text: 'partial := true', field: 'partial' },
+  /* 137 */ { kind: 'assign', file, line: 1123, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 138 */ { kind: 'if', file, line: 1124, column: 12, text: 'remotes != {}' },
+  /* 139 */ { kind: 'assign', file, line: 1127, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 140 */ { kind: 'if', file, line: 1155, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 141 */ { kind: 'when', file, line: 1157, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 142 */ { kind: 'assign', file, line: 1159, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 143 */ { kind: 'assign', file, line: 1160, column: 7, text: 'withBegun(index, id, step.deed)', field: 'index' },
+  /* 144 */ { kind: 'if', file, line: 1166, column: 12, text: 'h in remotes' },
+  /* 145 */ { kind: 'if', file, line: 1169, column: 12, text: 'id in routes' },
+  /* 146 */ { kind: 'assign', file, line: 1169, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 147 */ { kind: 'if', file, line: 1171, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 148 */ { kind: 'assign', file, line: 1172, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 149 */ { kind: 'when', file, line: 1175, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 150 */ { kind: 'assign', file, line: 1176, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
+  /* 151 */ { kind: 'assign', file, line: 1177, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 152 */ { kind: 'when', file, line: 1183, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 153 */ { kind: 'assign', file, line: 1184, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 154 */ { kind: 'if', file, line: 1189, column: 12, text: 'forgiven(known(h), name) != known(h)' },
+  /* 155 */ { kind: 'assign', file, line: 1189, column: 51, text: 'partial := true', field: 'partial' },
+  /* 156 */ { kind: 'if', file, line: 1192, column: 12, text: 'Some(h) == place()' },
+  /* 157 */ { kind: 'assign', file, line: 1192, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 158 */ { kind: 'if', file, line: 1197, column: 12, text: 'Some(h) == place()' },
+  /* 159 */ { kind: 'assign', file, line: 1197, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 160 */ { kind: 'where', file, line: 1200, column: 25, text: 'exposed' },
+  /* 161 */ { kind: 'if', file, line: 1200, column: 39, text: 'Some(h) == place()' },
+  /* 162 */ { kind: 'assign', file, line: 1205, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 163 */ { kind: 'when', file, line: 1207, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 164 */ { kind: 'assign', file, line: 1208, column: 9, text: 'released := true', field: 'released' },
+  /* 165 */ { kind: 'when', file, line: 1219, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(known(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
+  /* 166 */ { kind: 'where', file, line: 1222, column: 37, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 167 */ { kind: 'assign', file, line: 1224, column: 9, text: 'partial := true', field: 'partial' },
+  /* 168 */ { kind: 'assign', file, line: 457, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 169 */ { kind: 'assign', file, line: 458, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 170 */ { kind: 'assign', file, line: 465, column: 5, text: 'members := {}', field: 'members' },
+  /* 171 */ { kind: 'assign', file, line: 469, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 172 */ { kind: 'assign', file, line: 470, column: 5, text: 'members := all', field: 'members' },
+  /* 173 */ { kind: 'assign', file, line: 482, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 174 */ { kind: 'if', file, line: 484, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 175 */ { kind: 'when', file, line: 535, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 176 */ { kind: 'assign', file, line: 536, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 177 */ { kind: 'if', file, line: 537, column: 8, text: 'self in keys(reports)' },
+  /* 178 */ { kind: 'where', file, line: 543, column: 36, text: 'theirs == ring and from in members' },
+  /* 179 */ { kind: 'assign', file, line: 544, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 180 */ { kind: 'if', file, line: 545, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 181 */ { kind: 'if', file, line: 546, column: 12, text: 'members subset keys(reports)' },
+  /* 182 */ { kind: 'where', file, line: 548, column: 40, text: 'theirs == ring' },
+  /* 183 */ { kind: 'assign', file, line: 548, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 184 */ { kind: 'where', file, line: 549, column: 28, text: 'from in keys(reports)' },
+  /* 185 */ { kind: 'assign', file, line: 549, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 186 */ { kind: 'where', file, line: 550, column: 30, text: 'from in keys(reports)' },
+  /* 187 */ { kind: 'assign', file, line: 550, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 188 */ { kind: 'where', file, line: 551, column: 35, text: 'done and from in keys(reports)' },
+  /* 189 */ { kind: 'assign', file, line: 552, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 190 */ { kind: 'if', file, line: 553, column: 12, text: 'from == self' },
+  /* 191 */ { kind: 'assign', file, line: 553, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 192 */ { kind: 'where', file, line: 619, column: 35, text: 'done' },
+  /* 193 */ { kind: 'where', file, line: 620, column: 34, text: 'done' },
+  /* 194 */ { kind: 'where', file, line: 622, column: 28, text: 'from in keys(reports)' },
+  /* 195 */ { kind: 'assign', file, line: 623, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 196 */ { kind: 'where', file, line: 626, column: 41, text: 'get(comparing, from) == Some(asked)' },
+  /* 197 */ { kind: 'assign', file, line: 627, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
+  /* 198 */ { kind: 'assign', file, line: 628, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
+  /* 199 */ { kind: 'assign', file, line: 631, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 200 */ { kind: 'if', file, line: 632, column: 12, text: 'index.flying == {}' },
+  /* 201 */ { kind: 'assign', file, line: 632, column: 33, text: 'stale := true', field: 'stale' },
+  /* 202 */ { kind: 'assign', file, line: 635, column: 9, text: 'waits := false', field: 'waits' },
+  /* 203 */ { kind: 'assign', file, line: 636, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 204 */ { kind: 'when', file, line: 727, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 205 */ { kind: 'when', file, line: 733, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 206 */ { kind: 'where', file, line: 745, column: 33, text: 'node not in online()' },
+  /* 207 */ { kind: 'where', file, line: 746, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 208 */ { kind: 'if', file, line: 752, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 209 */ { kind: 'if', file, line: 809, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 210 */ { kind: 'assign', file, line: 809, column: 49, text: 'stale := true', field: 'stale' },
+  /* 211 */ { kind: 'assign', file, line: 810, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 212 */ { kind: 'if', file, line: 811, column: 8, text: 'phase == Acting' },
+  /* 213 */ { kind: 'when', file, line: 815, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 214 */ { kind: 'assign', file, line: 816, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 215 */ { kind: 'assign', file, line: 817, column: 5, text: 'stale := true', field: 'stale' },
+  /* 216 */ { kind: 'if', file, line: 818, column: 8, text: 'phase == Acting' },
+  /* 217 */ { kind: 'when', file, line: 827, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 218 */ { kind: 'assign', file, line: 831, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 219 */ { kind: 'assign', file, line: 901, column: 5, text: 'replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 220 */ { kind: 'assign', file, line: 904, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 221 */ { kind: 'assign', file, line: 906, column: 5, text: 'held := true', field: 'held' },
+  /* 222 */ { kind: 'assign', file, line: 907, column: 5, text: 'stale := true', field: 'stale' },
+  /* 223 */ { kind: 'when', file, line: 911, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it was removed' },
+  /* 224 */ { kind: 'assign', file, line: 913, column: 5, text: 'replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 225 */ { kind: 'if', file, line: 915, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 226 */ { kind: 'assign', file, line: 917, column: 5, text: 'held := true', field: 'held' },
+  /* 227 */ { kind: 'assign', file, line: 918, column: 5, text: 'stale := true', field: 'stale' },
+  /* 228 */ { kind: 'assign', file, line: 921, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 229 */ { kind: 'assign', file, line: 922, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 230 */ { kind: 'when', file, line: 933, column: 10, text: 'held or without != unheard', reason: 'it goes on already' },
+  /* 231 */ { kind: 'if', file, line: 934, column: 8, text: 'without != unheard' },
+  /* 232 */ { kind: 'assign', file, line: 934, column: 29, text: 'stale := true', field: 'stale' },
+  /* 233 */ { kind: 'assign', file, line: 935, column: 5, text: 'held := false', field: 'held' },
+  /* 234 */ { kind: 'assign', file, line: 936, column: 5, text: 'unheard := without', field: 'unheard' },
+  /* 235 */ { kind: 'when', file, line: 948, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 236 */ { kind: 'if', file, line: 968, column: 8, text: 'phase == Acting and underWay()' },
+  /* 237 */ { kind: 'when', file, line: 978, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 238 */ { kind: 'when', file, line: 1233, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 239 */ { kind: 'assign', file, line: 1234, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 240 */ { kind: 'if', file, line: 1240, column: 8, text: 'done and action != "on"' },
+  /* 241 */ { kind: 'assign', file, line: 1240, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3539,7 +3573,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:343 */
+/** spec/cluster.mu:344 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -3592,7 +3626,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '359c8e67dda24a79920c0769261a4bec8cd3bb3475b02efc6e390ee4f17954d5',
+  hash: 'f5d29ffd43cd68a67e4e15bb980797237e4d0cec93182c15caf5c6f6f8c5bef2',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -78,6 +78,8 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Chronicler: () => import('./models/fence-history.ts').then(one => one.Chronicler),
   Switches: () => import('./models/fencer.ts').then(one => one.Switches),
   Levels: () => import('./models/fencer.ts').then(one => one.Levels),
+  Supplies: () => import('./models/fencer.ts').then(one => one.Supplies),
+  SupplyClient: () => import('./models/fencer.ts').then(one => one.SupplyClient),
   Cables: () => import('./models/knet.ts').then(one => one.Cables),
   Deliveries: () => import('./models/knet.ts').then(one => one.Deliveries),
   OnlyOverLinksThatAreUp: () => import('./models/knet.ts').then(one => one.OnlyOverLinksThatAreUp),

@@ -43,7 +43,8 @@ use policy/hosts: isSatellite
 use policy/options: optionsOf
 use policy/values: Value, merged, nobody, time, truth
 use cluster/outcomes: Job, Ending, Instance, Own, untouched, ownOf, isNews, isProbe, isConfigured, sameResource, marked,
-  unfenced, failed, begun, ended, forgiven, forgotten, cleaned, spared, unwatched, outdated, busy
+  unfenced, failed, begun, ended, forgiven, forgotten, cleaned, spared, unwatched, outdated, busy, cancelsMonitors,
+  outcomesOf
 use cluster/edits: Edit, EditLog
 use cluster/fence-events: FenceEvent
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
@@ -1160,6 +1161,7 @@ machine Controller {
     }
     match step.deed {
       Runs(h, job) => {
+        abandonMonitors(h, job)
         learn(h, initiated(known(h), id, job))
         if h in remotes {
           direct(h, BeginJob(job, action: step.action, fatal: isStartFailureFatal()))
@@ -1208,6 +1210,19 @@ machine Controller {
         emit Ask(id: farewell, order: Barrier)
       }
       _ => ignore "an event, or fencing"
+    }
+  }
+
+  /// Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
+  /// has matched two instances of an anonymous clone to the same resource on a node.
+  routine abandonMonitors(host: int, job: Job) {
+    when cancelsMonitors(job) and exists o in outcomesOf(known(host), job): o.status == -1 and o.interval > 0
+      else "no monitor is pending"
+    for deed, ids in index.flying {
+      if deed is Runs(h, other) and h == host and other.interval > 0 and sameResource(other, job) {
+        finish(ids)
+        partial := true
+      }
     }
   }
 

@@ -6,6 +6,7 @@
 /// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
 /// - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
 ///   operator confirms the fencing of a node only if it is off.
+/// - While a node reboots a target through several devices, at most one other node is in the middle of doing so, once.
 /// - Watchdogs work as `cluster/watchdog` assumes.
 /// - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
 ///   involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of

@@ -634,7 +634,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'b45c07cb50825ba6d68d64dd97efa27bcaf1cc638bb3eca35865ecc923074069',
+  hash: 'f0f0717c8747fc29cab230981ff9df7599f42d0d2d2a50f944ead21578271fb8',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -436,7 +436,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b2af6c898002da298cea1c6dcc43ccf7a8a5939f069c3b7c04b668789013d4ea',
+  hash: '46def4ab192213ea842045df6a6625d2a663fec2a3a0c9669b0926f5b9666e6b',
   config: settings.fields,
   phases: [],
   state: rules.state,

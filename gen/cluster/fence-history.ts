@@ -367,7 +367,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '2f6f4b274cb4868ca28707025ee55e728cdb71c55088e9412772c543b8819aa6',
+  hash: '34211dfce4da3af6905bdbc0fa177d8215cbe2b920d82b09f84672c3145a6fb1',
   config: settings.fields,
   phases: [],
   state: rules.state,

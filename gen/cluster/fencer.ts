@@ -14,6 +14,7 @@ import {
   has,
   keysOf,
   put,
+  size,
   subset,
   union,
 } from '../../src/core/ops.ts'
@@ -52,7 +53,7 @@ import { type Regular, RegularShape } from '../types.ts'
  * still wanted.
  *
  * `FencerLevels` (models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
- * levels are tried in order (`lowestFirst`). The controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
+ * levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
  */
 
 const file = 'spec/cluster/fencer.mu'
@@ -106,15 +107,25 @@ export type Reappeared = Rec & { readonly kind: 'Reappeared'; readonly node: Nod
 export type SwitchedOffLate = Rec & { readonly kind: 'SwitchedOffLate'; readonly node: NodeId }
 
 /**
- * Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `Surveyed` is the answer.
+ * An attempt was abandoned after these devices had switched off their supplies of the node.
  * (spec/cluster/fencer.mu:33)
+ */
+export type LeftSwitchedOff = Rec & {
+  readonly kind: 'LeftSwitchedOff'
+  readonly node: NodeId
+  readonly devices: SortedSet<string>
+}
+
+/**
+ * Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `Surveyed` is the answer.
+ * (spec/cluster/fencer.mu:35)
  */
 export type Survey = Rec & { readonly kind: 'Survey'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:34 */
+/** spec/cluster/fencer.mu:36 */
 export type Surveyed = Rec & { readonly kind: 'Surveyed'; readonly node: NodeId; readonly topology: Topology }
 
-/** Asks the runtime to call a fence agent. `Shot` is the result. (spec/cluster/fencer.mu:36) */
+/** Asks the runtime to call a fence agent. `Shot` is the result. (spec/cluster/fencer.mu:38) */
 export type Shoot = Rec & {
   readonly kind: 'Shoot'
   readonly device: string
@@ -124,7 +135,7 @@ export type Shoot = Rec & {
   readonly timeout: number
 }
 
-/** spec/cluster/fencer.mu:37 */
+/** spec/cluster/fencer.mu:39 */
 export type Shot = Rec & {
   readonly kind: 'Shot'
   readonly device: string
@@ -134,17 +145,17 @@ export type Shot = Rec & {
 
 /**
  * From `cluster/watchdog`: the nodes for which watchdog fencing is available as the last level.
- * (spec/cluster/fencer.mu:39)
+ * (spec/cluster/fencer.mu:41)
  */
 export type SelfFencing = Rec & { readonly kind: 'SelfFencing'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * To `cluster/watchdog`: wait, on this ring, until the node's watchdog has reset it. `ResetOver` is the result.
- * (spec/cluster/fencer.mu:41)
+ * (spec/cluster/fencer.mu:43)
  */
 export type AwaitReset = Rec & { readonly kind: 'AwaitReset'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:42 */
+/** spec/cluster/fencer.mu:44 */
 export type ResetOver = Rec & { readonly kind: 'ResetOver'; readonly node: NodeId; readonly done: boolean }
 
 /**
@@ -154,7 +165,7 @@ export type ResetOver = Rec & { readonly kind: 'ResetOver'; readonly node: NodeI
  * - `fallbacks`: the levels that have not been tried.
  * - `void`: the target may have run resources since the attempt began, so a success proves nothing.
  * - `revivable`: `Rejoined` may clear `void`. This is false once the target has restarted, or if a device provides unfencing.
- * (spec/cluster/fencer.mu:53)
+ * (spec/cluster/fencer.mu:55)
  */
 export type Attempt = Rec & {
   readonly request: Request
@@ -223,6 +234,16 @@ export const SwitchedOffLateShape: RecordShape = {
   name: 'SwitchedOffLate',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const LeftSwitchedOffShape: RecordShape = {
+  kind: 'record',
+  name: 'LeftSwitchedOff',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'devices', shape: { kind: 'set', of: { kind: 'text' } } },
+  ],
 }
 
 export const SurveyShape: RecordShape = {
@@ -306,6 +327,7 @@ const SwitchedOffLate$ = maker<SwitchedOffLate>('kind', 'node')
 const AwaitReset$ = maker<AwaitReset>('kind', 'node')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
 const Shoot$ = maker<Shoot>('kind', 'device', 'node', 'name', 'action', 'timeout')
+const LeftSwitchedOff$ = maker<LeftSwitchedOff>('kind', 'node', 'devices')
 
 /** Stands for watchdog fencing in `succeeded`. No resource can have this name. */
 export const selfReset: Call = Call$({ device: '#watchdog', action: 'reboot', required: true })
@@ -371,90 +393,90 @@ function react(name: string): Reaction<FencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer.mu:69 */
+/** spec/cluster/fencer.mu:71 */
 function onRegular(x: FencerWork, { members }: Regular): void {
   const { state } = x
   for (const node of keysOf(state.wanted).items) {
     x.cancel(delayTimer(node))
   }
-  state.wanted = x.wrote(13, emptyMap<NodeId, Request>())
+  state.wanted = x.wrote(14, emptyMap<NodeId, Request>())
   for (const node2 of keysOf(state.attempts).items) {
-    if (x.asked(14, has(members, node2) || !subset(members, state.heard))) {
+    if (x.asked(15, has(members, node2) || !subset(members, state.heard))) {
       state.attempts = x.wrote(
-        15,
-        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '74:56'), { void: true })),
+        16,
+        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '76:56'), { void: true })),
       )
     }
   }
-  state.heard = x.wrote(16, members)
+  state.heard = x.wrote(17, members)
 }
 
 /**
  * If the same daemon is still running, the reboot in progress has not happened yet. Its success will then come after everything that
- * this daemon has done, so the attempt is valid again. (spec/cluster/fencer.mu:81)
+ * this daemon has done, so the attempt is valid again. (spec/cluster/fencer.mu:83)
  */
 function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
   const { state } = x
-  if (!x.asked(17, has(keysOf(state.attempts), node))) return x.refuse(17) // nobody fences it
+  if (!x.asked(18, has(keysOf(state.attempts), node))) return x.refuse(18) // nobody fences it
   state.attempts = x.wrote(
-    18,
+    19,
     put(
       state.attempts,
       node,
-      alter(valueAt(state.attempts, node, '83:5'), {
-        revivable: valueAt(state.attempts, node, '83:33').revivable && !restarted,
+      alter(valueAt(state.attempts, node, '85:5'), {
+        revivable: valueAt(state.attempts, node, '85:33').revivable && !restarted,
       }),
     ),
   )
   if (x.asked(
-    19,
-    valueAt(state.attempts, node, '84:8').revivable &&
-      itemAt(valueAt(state.attempts, node, '84:37').calls, 0, '84:37').action === 'reboot',
+    20,
+    valueAt(state.attempts, node, '86:8').revivable &&
+      itemAt(valueAt(state.attempts, node, '86:37').calls, 0, '86:37').action === 'reboot',
   )) {
     state.attempts = x.wrote(
-      20,
-      put(state.attempts, node, alter(valueAt(state.attempts, node, '85:7'), { void: false })),
+      21,
+      put(state.attempts, node, alter(valueAt(state.attempts, node, '87:7'), { void: false })),
     )
   }
 }
 
-/** spec/cluster/fencer.mu:89 */
+/** spec/cluster/fencer.mu:91 */
 function onReappeared(x: FencerWork, { node }: Reappeared): void {
   const { state } = x
-  if (!x.asked(21, has(keysOf(state.attempts), node))) return x.refuse(21) // nobody fences it
-  state.attempts = x.wrote(22, put(state.attempts, node, alter(valueAt(state.attempts, node, '91:5'), { void: true })))
+  if (!x.asked(22, has(keysOf(state.attempts), node))) return x.refuse(22) // nobody fences it
+  state.attempts = x.wrote(23, put(state.attempts, node, alter(valueAt(state.attempts, node, '93:5'), { void: true })))
 }
 
-/** spec/cluster/fencer.mu:94 */
+/** spec/cluster/fencer.mu:96 */
 function onFencingWanted(x: FencerWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.wanted = x.wrote(23, put(state.wanted, node, request))
+  state.wanted = x.wrote(24, put(state.wanted, node, request))
   begin(x, node)
 }
 
-/** spec/cluster/fencer.mu:98 */
+/** spec/cluster/fencer.mu:100 */
 function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
   const { state } = x
   x.cancel(delayTimer(node))
-  state.wanted = x.wrote(24, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(25, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:112 */
+/** spec/cluster/fencer.mu:114 */
 function onDelay(x: FencerWork, { node }: Delay): void {
   x.emit(Survey$({ kind: 'Survey', node }))
 }
 
-/** spec/cluster/fencer.mu:114 */
+/** spec/cluster/fencer.mu:116 */
 function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   const { state } = x
   // a new ring came in between
-  if (!x.asked(25, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(25)
-  const request = valueAt(state.wanted, node, '116:19')
+  if (!x.asked(26, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(26)
+  const request = valueAt(state.wanted, node, '118:19')
   const levels = new List<List<Call>>(
     levelsOf(topology, request.action).items.map(l => concat(queriesOf(l), callsOf(l, request.action))),
   )
   state.attempts = x.wrote(
-    26,
+    27,
     put(
       state.attempts,
       node,
@@ -470,72 +492,77 @@ function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   nextLevel(x, node)
 }
 
-/** spec/cluster/fencer.mu:151 */
+/** spec/cluster/fencer.mu:153 */
 function onSelfFencing(x: FencerWork, { nodes }: SelfFencing): void {
   const { state } = x
-  state.selfFencing = x.wrote(27, nodes)
+  state.selfFencing = x.wrote(28, nodes)
 }
 
-/** spec/cluster/fencer.mu:152 */
+/** spec/cluster/fencer.mu:154 */
 function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
   const { state } = x
   // it was withdrawn
   if (!x.asked(
-    28,
-    has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '153:35').action !== 'on',
-  )) return x.refuse(28)
+    29,
+    has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '155:35').action !== 'on',
+  )) return x.refuse(29)
   x.emit(FencingOver$({
     kind: 'FencingOver',
     node,
-    action: valueAt(state.wanted, node, '154:36').action,
+    action: valueAt(state.wanted, node, '156:36').action,
     done: done2,
     succeeded: done2 ? setOf<Call>([selfReset]) : emptySet<Call>(),
   }))
-  state.wanted = x.wrote(29, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(30, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:175 */
+/** spec/cluster/fencer.mu:177 */
 function onShot(x: FencerWork, { device, node, done: done2 }: Shot): void {
   const { state } = x
   // nobody called it
   if (!x.asked(
-    30,
+    31,
     has(keysOf(state.attempts), node) &&
-      itemAt(valueAt(state.attempts, node, '176:37').calls, 0, '176:37').device === device,
-  )) return x.refuse(30)
-  const attempt = valueAt(state.attempts, node, '177:19')
-  if (x.asked(31, done2)) {
+      itemAt(valueAt(state.attempts, node, '178:37').calls, 0, '178:37').device === device,
+  )) return x.refuse(31)
+  const attempt = valueAt(state.attempts, node, '179:19')
+  if (x.asked(32, done2)) {
     state.attempts = x.wrote(
-      32,
+      33,
       put(
         state.attempts,
         node,
-        alter(valueAt(state.attempts, node, '178:15'), {
-          request: alter(valueAt(state.attempts, node, '178:15').request, {
-            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '178:81')])),
+        alter(valueAt(state.attempts, node, '180:15'), {
+          request: alter(valueAt(state.attempts, node, '180:15').request, {
+            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '180:81')])),
           }),
         }),
       ),
     )
   }
-  const last2 = itemAt(attempt.calls, 0, '179:16').required && !drop(attempt.calls, 1).items.some(c => c.required)
-  if (x.asked(33, done2 && last2 && attempt.void && attempt.request.action !== 'on')) {
+  const last2 = itemAt(attempt.calls, 0, '181:16').required && !drop(attempt.calls, 1).items.some(c => c.required)
+  if (x.asked(34, done2 && last2 && attempt.void && attempt.request.action !== 'on')) {
     x.emit(SwitchedOffLate$({ kind: 'SwitchedOffLate', node }))
   }
-  if (x.asked(34, done2 || !itemAt(attempt.calls, 0, '183:20').required)) {
-    call(x, node, new List<Call>(drop(attempt.calls, 1).items.filter(c2 => !(attempt.void && c2.required))))
+  if (x.asked(35, done2 || !itemAt(attempt.calls, 0, '185:20').required)) {
+    const rest = drop(attempt.calls, 1)
+    if (x.asked(36, attempt.void && rest.items.some(c2 => c2.required))) {
+      abandon(x, node)
+    } else {
+      call(x, node, rest)
+    }
   } else {
     nextLevel(x, node)
   }
 }
 
-/** spec/cluster/fencer.mu:103 */
+/** spec/cluster/fencer.mu:105 */
 function begin(x: FencerWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, has(keysOf(state.wanted), node))) return // nobody wants it any more
   if (!x.asked(1, !has(keysOf(state.attempts), node))) return // one attempt at a time
-  if (x.asked(2, valueAt(state.wanted, node, '106:8').delay > 0)) {
-    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '107:27').delay * 1, '107:27'), '107:7'))
+  if (x.asked(2, valueAt(state.wanted, node, '108:8').delay > 0)) {
+    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '109:27').delay * 1, '109:27'), '109:7'))
   } else {
     x.emit(Survey$({ kind: 'Survey', node }))
   }
@@ -543,11 +570,11 @@ function begin(x: FencerWork, node: NodeId): void {
 
 /**
  * Starts the next level, falls back on the watchdog after the last, or fails the attempt.
- * (spec/cluster/fencer.mu:129)
+ * (spec/cluster/fencer.mu:131)
  */
 function nextLevel(x: FencerWork, node: NodeId): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '130:19')
+  const attempt = valueAt(state.attempts, node, '132:19')
   const level = first(attempt.fallbacks)
   matched: {
     if (level !== null) {
@@ -557,7 +584,7 @@ function nextLevel(x: FencerWork, node: NodeId): void {
           put(
             state.attempts,
             node,
-            alter(valueAt(state.attempts, node, '133:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
+            alter(valueAt(state.attempts, node, '135:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
           ),
         )
         call(x, node, new List<Call>(level.items.filter(c => !has(attempt.request.succeeded, c))))
@@ -583,12 +610,12 @@ function nextLevel(x: FencerWork, node: NodeId): void {
 
 /**
  * Makes the next call of a level, or succeeds if none is left. A call of a barred device fails at once.
- * (spec/cluster/fencer.mu:159)
+ * (spec/cluster/fencer.mu:161)
  */
 function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
   const { state } = x
-  state.attempts = x.wrote(7, put(state.attempts, node, alter(valueAt(state.attempts, node, '160:5'), { calls })))
-  const request = valueAt(state.attempts, node, '161:19').request
+  state.attempts = x.wrote(7, put(state.attempts, node, alter(valueAt(state.attempts, node, '162:5'), { calls })))
+  const request = valueAt(state.attempts, node, '163:19').request
   const c = first(calls)
   matched: {
     if (c === null) {
@@ -612,19 +639,35 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
       }))
       break matched
     }
-    unmatched('162:5')
+    unmatched('164:5')
   }
 }
 
 /**
+ * Ends a void attempt in the middle of a level. Supplies that it has switched off stay off, as after a failed level: another node
+ * may be fencing the same target, and an `on` between its `off` calls would keep the target running.
+ * (spec/cluster/fencer.mu:195)
+ */
+function abandon(x: FencerWork, node: NodeId): void {
+  const { state } = x
+  const devices = setOf<string>(
+    valueAt(state.attempts, node, '196:39').request.succeeded.items.filter(c => c.action === 'off').map(c => c.device),
+  )
+  if (x.asked(9, size(devices) !== 0)) {
+    x.emit(LeftSwitchedOff$({ kind: 'LeftSwitchedOff', node, devices }))
+  }
+  finish(x, node, false)
+}
+
+/**
  * Ends an attempt. A valid success is reported even if the request was withdrawn. If an open request remains unanswered, a new
- * attempt begins. (spec/cluster/fencer.mu:193)
+ * attempt begins. (spec/cluster/fencer.mu:203)
  */
 function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '194:19')
+  const attempt = valueAt(state.attempts, node, '204:19')
   const answers = isWanted(x, node) && !attempt.void
-  if (x.asked(9, answers || done2 && !attempt.void)) {
+  if (x.asked(10, answers || done2 && !attempt.void)) {
     x.emit(FencingOver$({
       kind: 'FencingOver',
       node,
@@ -633,9 +676,9 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
       succeeded: attempt.request.succeeded,
     }))
   }
-  state.attempts = x.wrote(10, dropKeys(state.attempts, setOf<NodeId>([node])))
-  if (x.asked(11, answers)) {
-    state.wanted = x.wrote(12, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.attempts = x.wrote(11, dropKeys(state.attempts, setOf<NodeId>([node])))
+  if (x.asked(12, answers)) {
+    state.wanted = x.wrote(13, dropKeys(state.wanted, setOf<NodeId>([node])))
   } else {
     begin(x, node)
   }
@@ -643,13 +686,13 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
 
 /**
  * Whether the attempt still answers an open request. An off also answers a request to reboot: a node that an operator switches off
- * is lost before the device answers, and must not be rebooted because of that. (spec/cluster/fencer.mu:145)
+ * is lost before the device answers, and must not be rebooted because of that. (spec/cluster/fencer.mu:147)
  */
 function isWanted({ state }: FencerReading, node: NodeId): boolean {
-  const action = valueAt(state.attempts, node, '146:18').request.action
+  const action = valueAt(state.attempts, node, '148:18').request.action
   return has(keysOf(state.wanted), node) &&
-    (valueAt(state.wanted, node, '148:33').action === action ||
-      action === 'off' && valueAt(state.wanted, node, '148:86').action === 'reboot')
+    (valueAt(state.wanted, node, '150:33').action === action ||
+      action === 'off' && valueAt(state.wanted, node, '150:86').action === 'reboot')
 }
 
 const settings: Settings<FencerConfig> = {
@@ -659,41 +702,43 @@ const settings: Settings<FencerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 104, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
-  /* 1 */ { kind: 'when', file, line: 105, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
-  /* 2 */ { kind: 'if', file, line: 106, column: 8, text: 'wanted[node].delay > 0' },
-  /* 3 */ { kind: 'where', file, line: 132, column: 25, text: 'isWanted(node) and not attempt.void' },
-  /* 4 */ { kind: 'assign', file, line: 133, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
-  /* 5 */ { kind: 'where', file, line: 136, column: 18, text: 'isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing' },
-  /* 6 */ { kind: 'assign', file, line: 137, column: 9, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 7 */ { kind: 'assign', file, line: 160, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
-  /* 8 */ { kind: 'where', file, line: 164, column: 21, text: 'c.device in request.barred' },
-  /* 9 */ { kind: 'if', file, line: 196, column: 8, text: 'answers or done and not attempt.void' },
-  /* 10 */ { kind: 'assign', file, line: 199, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 11 */ { kind: 'if', file, line: 200, column: 8, text: 'answers' },
-  /* 12 */ { kind: 'assign', file, line: 200, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 13 */ { kind: 'assign', file, line: 71, column: 5, text: 'wanted := {}', field: 'wanted' },
-  /* 14 */ { kind: 'if', file, line: 74, column: 10, text: 'node in members or not members subset heard' },
-  /* 15 */ { kind: 'assign', file, line: 74, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 16 */ { kind: 'assign', file, line: 76, column: 5, text: 'heard := members', field: 'heard' },
-  /* 17 */ { kind: 'when', file, line: 82, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
-  /* 18 */ { kind: 'assign', file, line: 83, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
-  /* 19 */ { kind: 'if', file, line: 84, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 85, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
-  /* 21 */ { kind: 'when', file, line: 90, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
-  /* 22 */ { kind: 'assign', file, line: 91, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 23 */ { kind: 'assign', file, line: 95, column: 5, text: 'wanted[node] := request', field: 'wanted' },
-  /* 24 */ { kind: 'assign', file, line: 100, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 25 */ { kind: 'when', file, line: 115, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
-  /* 26 */ { kind: 'assign', file, line: 118, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
-  /* 27 */ { kind: 'assign', file, line: 151, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
-  /* 28 */ { kind: 'when', file, line: 153, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'it was withdrawn' },
-  /* 29 */ { kind: 'assign', file, line: 155, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 30 */ { kind: 'when', file, line: 176, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
-  /* 31 */ { kind: 'if', file, line: 178, column: 8, text: 'done' },
-  /* 32 */ { kind: 'assign', file, line: 178, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
-  /* 33 */ { kind: 'if', file, line: 180, column: 8, text: 'done and last and attempt.void and attempt.request.action != "on"' },
-  /* 34 */ { kind: 'if', file, line: 183, column: 8, text: 'done or not attempt.calls[0].required' },
+  /* 0 */ { kind: 'when', file, line: 106, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
+  /* 1 */ { kind: 'when', file, line: 107, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
+  /* 2 */ { kind: 'if', file, line: 108, column: 8, text: 'wanted[node].delay > 0' },
+  /* 3 */ { kind: 'where', file, line: 134, column: 25, text: 'isWanted(node) and not attempt.void' },
+  /* 4 */ { kind: 'assign', file, line: 135, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
+  /* 5 */ { kind: 'where', file, line: 138, column: 18, text: 'isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing' },
+  /* 6 */ { kind: 'assign', file, line: 139, column: 9, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 7 */ { kind: 'assign', file, line: 162, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
+  /* 8 */ { kind: 'where', file, line: 166, column: 21, text: 'c.device in request.barred' },
+  /* 9 */ { kind: 'if', file, line: 197, column: 8, text: 'devices != {}' },
+  /* 10 */ { kind: 'if', file, line: 206, column: 8, text: 'answers or done and not attempt.void' },
+  /* 11 */ { kind: 'assign', file, line: 209, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 12 */ { kind: 'if', file, line: 210, column: 8, text: 'answers' },
+  /* 13 */ { kind: 'assign', file, line: 210, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 14 */ { kind: 'assign', file, line: 73, column: 5, text: 'wanted := {}', field: 'wanted' },
+  /* 15 */ { kind: 'if', file, line: 76, column: 10, text: 'node in members or not members subset heard' },
+  /* 16 */ { kind: 'assign', file, line: 76, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 17 */ { kind: 'assign', file, line: 78, column: 5, text: 'heard := members', field: 'heard' },
+  /* 18 */ { kind: 'when', file, line: 84, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
+  /* 19 */ { kind: 'assign', file, line: 85, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
+  /* 20 */ { kind: 'if', file, line: 86, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
+  /* 21 */ { kind: 'assign', file, line: 87, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
+  /* 22 */ { kind: 'when', file, line: 92, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
+  /* 23 */ { kind: 'assign', file, line: 93, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 24 */ { kind: 'assign', file, line: 97, column: 5, text: 'wanted[node] := request', field: 'wanted' },
+  /* 25 */ { kind: 'assign', file, line: 102, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 26 */ { kind: 'when', file, line: 117, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
+  /* 27 */ { kind: 'assign', file, line: 120, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
+  /* 28 */ { kind: 'assign', file, line: 153, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
+  /* 29 */ { kind: 'when', file, line: 155, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'it was withdrawn' },
+  /* 30 */ { kind: 'assign', file, line: 157, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 31 */ { kind: 'when', file, line: 178, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
+  /* 32 */ { kind: 'if', file, line: 180, column: 8, text: 'done' },
+  /* 33 */ { kind: 'assign', file, line: 180, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
+  /* 34 */ { kind: 'if', file, line: 182, column: 8, text: 'done and last and attempt.void and attempt.request.action != "on"' },
+  /* 35 */ { kind: 'if', file, line: 185, column: 8, text: 'done or not attempt.calls[0].required' },
+  /* 36 */ { kind: 'if', file, line: 187, column: 10, text: 'attempt.void and exists c in rest: c.required' },
 ]
 
 const rules: Rules<FencerConfig, FencerState> = {
@@ -708,16 +753,16 @@ const rules: Rules<FencerConfig, FencerState> = {
   draft: (before, write) => produce<FencerState, Open<FencerState>>(before, write),
 }
 
-/** spec/cluster/fencer.mu:55 */
+/** spec/cluster/fencer.mu:57 */
 export const Fencer: Machine<FencerConfig, FencerState, {
   hears: Regular | Rejoined | Reappeared | FencingWanted | FencingWithdrawn | Surveyed | SelfFencing | ResetOver | Shot,
-  emits: Survey | AwaitReset | Shot | Shoot | FencingOver | SwitchedOffLate,
+  emits: Survey | AwaitReset | Shot | Shoot | LeftSwitchedOff | FencingOver | SwitchedOffLate,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '4e792db3249eb181761b0954a73f42c964927de97f75282493df0bccd1399fe2',
+  hash: '0fbae31dea15e0ade0aec9e0cefd7daaf3cc4c3cae4089e1b6414b4b44bb0836',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -735,7 +780,15 @@ export const Fencer: Machine<FencerConfig, FencerState, {
     ShotShape,
   ],
   sends: [],
-  emits: [SurveyShape, AwaitResetShape, ShotShape, ShootShape, FencingOverShape, SwitchedOffLateShape],
+  emits: [
+    SurveyShape,
+    AwaitResetShape,
+    ShotShape,
+    ShootShape,
+    LeftSwitchedOffShape,
+    FencingOverShape,
+    SwitchedOffLateShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -397,7 +397,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '5a5bc760031dc3eaf66a847650fc9d16a3038792d55ddf6da1d7c2e6631e4008',
+  hash: '74ecedd08ab84534db9ef6e37d1030464ccba5975ad296421042dcaad98e3170',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -24,9 +24,18 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Job, type Own, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes } from '../cluster/outcomes.ts'
+import {
+  type Job,
+  type Own,
+  isObsolete,
+  mayRun,
+  outcomesOf,
+  outdated,
+  ownOf,
+  raised,
+  withOutcomes,
+} from '../cluster/outcomes.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { isOutdated, outdatedOn } from '../cluster/reload.ts'
 import { type Deed, type Step, hostOf, jobOf, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
 import { recurring } from '../policy/actions.ts'
@@ -50,7 +59,7 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:119)
+ * (spec/cluster/migration.mu:129)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -68,14 +77,14 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:20 */
+/** spec/cluster/migration.mu:19 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => truth(b.values, 'allow-migrate', false))
 }
 
 /**
  * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:23)
+ * (spec/cluster/migration.mu:22)
  */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
@@ -84,13 +93,13 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '29:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '29:94').meta)))
-    ).map(e => itemAt(cib.resources, e, '27:5').name),
+      e => itemAt(cib.resources, e, '28:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '28:94').meta)))
+    ).map(e => itemAt(cib.resources, e, '26:5').name),
   )
 }
 
-/** spec/cluster/migration.mu:33 */
+/** spec/cluster/migration.mu:32 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -102,7 +111,7 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
 
 /**
  * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:39)
+ * (spec/cluster/migration.mu:38)
  */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
@@ -110,19 +119,19 @@ export function isReprobe(step: Step): boolean {
 
 /**
  * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:42)
+ * (spec/cluster/migration.mu:41)
  */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
-      h => itemAt(work.hosts, h, '45:7').unclean &&
+      h => itemAt(work.hosts, h, '44:7').unclean &&
         !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:49)
+ * successors are dropped instead. (spec/cluster/migration.mu:48)
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
@@ -148,17 +157,17 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '62:11').name) && !itemAt(work.resources, r, '62:53').removed
+      r => has(doubted, itemAt(work.resources, r, '61:11').name) && !itemAt(work.resources, r, '61:53').removed
     ).map(r => jobOf(work, r, 'monitor', recurring(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '66:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '65:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
     const ahead = keepPairs(keepKeys(early, own), (i, s3) => probed(s3) !== null || taskOf(s3) === 'stop')
     for (const h of indices(work.hosts).items) {
-      if (seemsInactive(work, h, probe, ahead)) {
+      if (seemsInactive(work, h, probe, ahead) && !isArriving(work, h, probe)) {
         steps = put(
           steps,
           id3,
@@ -173,17 +182,17 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '75:38'), { after: union(valueAt(steps, a, '75:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '74:38'), { after: union(valueAt(steps, a, '74:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '76:15')
+        id3 = int(id3 + 1, '75:15')
       }
     }
   }
   return steps
 }
 
-/** spec/cluster/migration.mu:83 */
+/** spec/cluster/migration.mu:82 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -199,19 +208,30 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:93)
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:92)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '94:10').online || itemAt(work.hosts, host, '94:37').unclean) {
+  if (!itemAt(work.hosts, host, '93:10').online || itemAt(work.hosts, host, '93:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '95:35')), probe)
+  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '94:35')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
+ * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
+ * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
+ * (spec/cluster/migration.mu:100)
+ */
+export function isArriving(work: Work_, host: number, probe: Job): boolean {
+  return work.resources.items.some(
+    r => r.name === probe.name && (!r.unique || r.number === probe.number) && r.place === host && r.migration !== null
+  )
+}
+
+/**
  * The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
- * paused. (spec/cluster/migration.mu:101)
+ * paused. (spec/cluster/migration.mu:109)
  */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
@@ -223,8 +243,8 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
- * partition that has just lost the ticket. A resource with changed parameters must restart anyway. Satellites do not record
- * migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:107)
+ * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not record
+ * migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:115)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -235,7 +255,7 @@ export function withSafeMigrations(cib: Cib): Cib {
     barred = migratable(cib)
   }
   for (const node2 of cib.nodes.items) {
-    barred = union(barred, setOf<string>(outdatedOn(node2).items.map(i => i.name)))
+    barred = union(barred, setOf<string>(ownOf(node2).histories.items.filter(h => isObsolete(h, cib)).map(h => h.name)))
   }
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -250,30 +270,30 @@ export function withSafeMigrations(cib: Cib): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:122) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:132) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '124:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '134:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:128 */
+/** spec/cluster/migration.mu:138 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, current(work, r) ?? 0, '129:17').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '129:76').place ?? 0, '129:65').name,
+    source: itemAt(work.hosts, current(work, r) ?? 0, '139:17').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '139:76').place ?? 0, '139:65').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:132)
+ * (spec/cluster/migration.mu:142)
  */
 export function routed(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(
-    n => n.name === route.source && ownOf(n).histories.items.some(h => h.name === job.name && isOutdated(h))
+    n => n.name === route.source && ownOf(n).histories.items.some(h => h.name === job.name && isObsolete(h, cib))
   )
   const outcomes = new List<Outcome>(
     outcomesOf(own, job).items.map(o => o.status === -1 ? alter(o, { source: route.source, target: route.target }) : o),

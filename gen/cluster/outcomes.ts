@@ -344,9 +344,14 @@ export function restarting(o: Outcome): Outcome {
   })
 }
 
+/** spec/cluster/outcomes.mu:169 */
+export function cancelsMonitors(job: Job): boolean {
+  return among<string>(job.task, 'stop', 'demote', 'migrate_to')
+}
+
 /**
  * Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
- * (spec/cluster/outcomes.mu:170)
+ * (spec/cluster/outcomes.mu:172)
  */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
@@ -358,10 +363,7 @@ export function begun(own: Own, job: Job): Own {
             job,
             append(
               new List<Outcome>(
-                outcomesOf(own, job).items.filter(
-                  o => !replaces(o, job) &&
-                    (!among<string>(job.task, 'stop', 'demote', 'migrate_to') || o.status !== -1)
-                ),
+                outcomesOf(own, job).items.filter(o => !replaces(o, job) && (!cancelsMonitors(job) || o.status !== -1)),
               ),
               inheriting(own, job, outcome(job, -1, -1, 0, false)),
             ),
@@ -370,7 +372,7 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:189)
+ * does. (spec/cluster/outcomes.mu:187)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -412,10 +414,10 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:217)
+ * (spec/cluster/outcomes.mu:215)
  */
 export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '218:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '216:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -432,14 +434,14 @@ export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:232 */
+/** spec/cluster/outcomes.mu:230 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
 /**
  * Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
- * the reload succeeded and they have not changed again since it began. (spec/cluster/outcomes.mu:237)
+ * the reload succeeded and they have not changed again since it began. (spec/cluster/outcomes.mu:235)
  */
 export function reloaded(own: Own, job: Job, ending: Ending): Own {
   const all = outcomesOf(own, job)
@@ -458,7 +460,7 @@ export function reloaded(own: Own, job: Job, ending: Ending): Own {
 /**
  * Copies a migration's source and target from the pending entry, and drops the time. With times, the scheduler would order the two
  * halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:253)
+ * (spec/cluster/outcomes.mu:251)
  */
 export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   const pending = first(
@@ -468,7 +470,7 @@ export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   return now
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:262) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:260) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -480,7 +482,7 @@ export function forgiven(own: Own, name2: string): Own {
   })
 }
 
-/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:272) */
+/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:270) */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
@@ -495,7 +497,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
 
 /**
  * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:281)
+ * (spec/cluster/outcomes.mu:279)
  */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
@@ -506,7 +508,7 @@ export function forgotten(own: Own, name2: string): Own {
 
 /**
  * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `spared` histories.
- * (spec/cluster/outcomes.mu:288)
+ * (spec/cluster/outcomes.mu:286)
  */
 export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return erased(own, names, spared(own, names, pinned, cib))
@@ -514,7 +516,7 @@ export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<st
 
 /**
  * The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
- * since no probe would find them, and those that are `pinned` and running. (spec/cluster/outcomes.mu:292)
+ * since no probe would find them, and those that are `pinned` and running. (spec/cluster/outcomes.mu:290)
  */
 export function spared(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): SortedSet<Instance> {
   return setOf<Instance>(
@@ -526,7 +528,7 @@ export function spared(own: Own, names: SortedSet<string>, pinned: SortedSet<str
 
 /**
  * Deletes the fail counts of these resources, and their histories except for the `kept` instances.
- * (spec/cluster/outcomes.mu:299)
+ * (spec/cluster/outcomes.mu:297)
  */
 export function erased(own: Own, names: SortedSet<string>, kept: SortedSet<Instance>): Own {
   return alter(own, {
@@ -541,7 +543,7 @@ export function erased(own: Own, names: SortedSet<string>, kept: SortedSet<Insta
 
 /**
  * Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
- * (spec/cluster/outcomes.mu:309)
+ * (spec/cluster/outcomes.mu:307)
  */
 export function stopAgain(h: History): History {
   return alter(h, {
@@ -555,7 +557,7 @@ export function stopAgain(h: History): History {
 
 /**
  * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:318)
+ * (spec/cluster/outcomes.mu:316)
  */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
@@ -565,7 +567,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:327) */
+/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:325) */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -574,7 +576,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:331) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:329) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -589,7 +591,7 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:342)
+ * (spec/cluster/outcomes.mu:340)
  */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
@@ -597,7 +599,7 @@ export function unfenced(own: Own): Own {
 
 /**
  * Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
- * (spec/cluster/outcomes.mu:353)
+ * (spec/cluster/outcomes.mu:351)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -607,7 +609,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:362) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:360) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -616,7 +618,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending operation may have left it running.
- * (spec/cluster/outcomes.mu:368)
+ * (spec/cluster/outcomes.mu:366)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -1141,7 +1141,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'bb19e0b0dad466f3bd6bf242c9394df1dea0dfbaacc580d107fe196f1bd3cb6e',
+  hash: '32832b9a864cb3d7aefbadafb7ee1c9280a87d3be8095fd3f2b8585a1895a289',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '3775fca1018d45a459710ed17c2d7ba1336f285d87e3936596bfcd673e216afe',
+  hash: 'a95c26b75eb6d5fc14789adae07ae71e029be5a8ecba555ed6866b4a571349f7',
   config: settings.fields,
   phases: [],
   state: rules.state,

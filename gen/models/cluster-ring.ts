@@ -212,7 +212,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'models/cluster-ring',
-  hash: '89a8eef7cddddf286dc9be604a898b11daf18ba63620c00beb320ff88f1aa117',
+  hash: '5b8b5022c6211e3787bddc04c1ad2c4e0d858b27938e1504b44cd1554aecb0e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

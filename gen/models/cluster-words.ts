@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '90c585809a1093993589903b195458e8431d52ca37a99688253606cb0f44d2d0',
+  hash: 'c1f5a952f002b39d973359431fe2e473f1715ef3b98268c310f5e6333a97b681',
   config: settings.fields,
   phases: [],
   state: rules.state,

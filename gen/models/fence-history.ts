@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: '5a299c7a0f7632f2e3ee4b451c0521a951eac83a84ca9b49d0a7443acdf03b73',
+  hash: '6024cd2870ec3917aac75ae4ac721e5d3be06889c7712cd72311796fe39c7833',
   config: settings.fields,
   phases: [],
   state: rules.state,

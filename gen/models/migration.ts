@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { alter, among, emptySet, first, has, pairs, size, union, without } from '../../src/core/ops.ts'
+import { alter, among, concat, emptySet, first, has, pairs, size, take, union, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
@@ -20,17 +20,18 @@ import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/c
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type Cluster, type Ended, EndedShape, type Planned, PlannedShape, type Run, RunShape } from '../cluster.ts'
 import { type Ending, type Job, JobShape } from '../cluster/outcomes.ts'
-import { set, value } from '../models/cluster-cibs.ts'
+import { set, sized, trial, value } from '../models/cluster-cibs.ts'
 import { type Fail, FailShape } from '../models/cluster-world.ts'
+import type { Operation, ResourceEntry } from '../policy/cib.ts'
 import type { Value } from '../policy/values.ts'
-import { type PoweredOff, PoweredOffShape } from '../promises.ts'
+import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../promises.ts'
 
 /**
  * Live migration under faults. The guest travels over a network of its own, which works while the ring is partitioned.
  */
 
 const file = 'spec/models/migration.mu'
-const { int, itemAt } = partialOps(file)
+const { int, itemAt, replaceAt } = partialOps(file)
 
 /** spec/models/migration.mu:13 */
 export type GuestCall = Rec & { readonly kind: 'GuestCall'; readonly job: Job; readonly target: NodeId }
@@ -65,6 +66,57 @@ export function migrating(given2: Cluster): Cluster {
       resourceDefaults: set(mapOf<string, Value>([['allow-migrate', value('true', true, null)]])),
     }),
   })
+}
+
+/** The guest has another agent, and node 1 is in standby. (spec/models/migration.mu:146) */
+export function withNewAgent(given2: Cluster): Cluster {
+  let cluster: Cluster = given2
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      resources: replaceAt(
+        cluster.cib.resources,
+        0,
+        alter(itemAt(cluster.cib.resources, 0, '148:3'), { type: 'Other' }),
+        '148:3',
+      ),
+    }),
+  })
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      nodes: replaceAt(
+        cluster.cib.nodes,
+        0,
+        alter(itemAt(cluster.cib.nodes, 0, '149:3'), {
+          permanent: concat(
+            set(mapOf<string, Value>([['standby', value('true', true, null)]])),
+            itemAt(given2.cib.nodes, 0, '149:91').permanent,
+          ),
+        }),
+        '149:3',
+      ),
+    }),
+  })
+  return cluster
+}
+
+/**
+ * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
+ * scheduler reads first. (spec/models/migration.mu:166)
+ */
+export function guestClone(count: number): Cluster {
+  const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
+  const guest = itemAt(cib.resources, 0, '168:15')
+  const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
+  const clone = alter(guest, {
+    name: 'guests',
+    sort: 'Clone',
+    members: List.of<number>(1),
+    meta,
+    operations: List.of<Operation>(),
+  })
+  return migrating(
+    alter(sized(count), { cib: alter(cib, { resources: List.of<ResourceEntry>(clone, alter(guest, { parent: 0 })) }) }),
+  )
 }
 
 export interface HypervisorsConfig {}
@@ -113,6 +165,7 @@ function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
     .with('start', () => () => {})
     .with('Fail', () => x => onFail(x))
     .with('PoweredOff', () => (x, { body }) => onPoweredOff(x, body as PoweredOff))
+    .with('PoweredOn', () => (x, { body }) => onPoweredOn(x, body as PoweredOn))
     .with('GuestCall', () => (x, { body, from }) => onGuestCall(x, body as GuestCall, from))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -131,28 +184,34 @@ function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
 }
 
 /** spec/models/migration.mu:34 */
+function onPoweredOn(x: HypervisorsWork, { machine }: PoweredOn): void {
+  const { state } = x
+  state.unpowered = x.wrote(3, without(state.unpowered, setOf<NodeId>([machine])))
+}
+
+/** spec/models/migration.mu:35 */
 function onGuestCall(x: HypervisorsWork, { job, target }: GuestCall, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(3, !has(state.unpowered, peer))) return x.refuse(3) // it has no power
+  if (!x.asked(4, !has(state.unpowered, peer))) return x.refuse(4) // it has no power
   let code: number = 0
   const it = job.task
   if (it === 'start') {
-    state.overlooked = x.wrote(4, size(state.guests) !== 0)
-    state.guests = x.wrote(5, union(state.guests, setOf<NodeId>([peer])))
-    state.starts = x.wrote(6, int(state.starts + 1, '41:19'))
+    state.overlooked = x.wrote(5, size(state.guests) !== 0)
+    state.guests = x.wrote(6, union(state.guests, setOf<NodeId>([peer])))
+    state.starts = x.wrote(7, int(state.starts + 1, '42:19'))
   } else if (it === 'stop') {
-    state.guests = x.wrote(7, without(state.guests, setOf<NodeId>([peer])))
+    state.guests = x.wrote(8, without(state.guests, setOf<NodeId>([peer])))
   } else if (it === 'migrate_to') {
-    if (x.asked(8, has(state.guests, peer) && !has(state.unpowered, target))) {
-      state.guests = x.wrote(9, union(without(state.guests, setOf<NodeId>([peer])), setOf<NodeId>([target])))
+    if (x.asked(9, has(state.guests, peer) && !has(state.unpowered, target))) {
+      state.guests = x.wrote(10, union(without(state.guests, setOf<NodeId>([peer])), setOf<NodeId>([target])))
     } else {
       code = 1
     }
   } else {
     code = has(state.guests, peer) ? 0 : 7
   }
-  if (x.asked(10, state.failing && among<string>(job.task, 'migrate_to', 'migrate_from'))) {
-    state.failing = x.wrote(11, false)
+  if (x.asked(11, state.failing && among<string>(job.task, 'migrate_to', 'migrate_from'))) {
+    state.failing = x.wrote(12, false)
     code = 1
   }
   x.send(GuestResult$({ kind: 'GuestResult', job, code }), peer)
@@ -168,15 +227,16 @@ const sitesOfHypervisors: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 29, column: 13, text: 'failing := true', field: 'failing' },
   /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
   /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
-  /* 3 */ { kind: 'when', file, line: 35, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
-  /* 4 */ { kind: 'assign', file, line: 39, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
-  /* 5 */ { kind: 'assign', file, line: 40, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
-  /* 6 */ { kind: 'assign', file, line: 41, column: 9, text: 'starts := starts + 1', field: 'starts' },
-  /* 7 */ { kind: 'assign', file, line: 43, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
-  /* 8 */ { kind: 'if', file, line: 44, column: 26, text: 'peer in guests and target not in unpowered' },
-  /* 9 */ { kind: 'assign', file, line: 45, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
-  /* 10 */ { kind: 'if', file, line: 51, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
-  /* 11 */ { kind: 'assign', file, line: 52, column: 7, text: 'failing := false', field: 'failing' },
+  /* 3 */ { kind: 'assign', file, line: 34, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
+  /* 4 */ { kind: 'when', file, line: 36, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 5 */ { kind: 'assign', file, line: 40, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 6 */ { kind: 'assign', file, line: 41, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 7 */ { kind: 'assign', file, line: 42, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 8 */ { kind: 'assign', file, line: 44, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 9 */ { kind: 'if', file, line: 45, column: 26, text: 'peer in guests and target not in unpowered' },
+  /* 10 */ { kind: 'assign', file, line: 46, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 11 */ { kind: 'if', file, line: 52, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
+  /* 12 */ { kind: 'assign', file, line: 53, column: 7, text: 'failing := false', field: 'failing' },
 ]
 
 const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
@@ -197,20 +257,20 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
  * (spec/models/migration.mu:20)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
-  hears: Fail | PoweredOff,
+  hears: Fail | PoweredOff | PoweredOn,
   emits: never,
   messages: GuestCall | GuestResult,
 }> = {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'models/migration',
-  hash: '7175c75b756280c3a1bedcf44da15637519b3d9df7ea2afb91e09f6c5319e3b9',
+  hash: '050e0bbc5042473ced428a73a3b678d72f9939c58e90721d5e7f0363fd1c44d4',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
   timers: [],
   receives: [GuestCallShape],
-  hears: [FailShape, PoweredOffShape],
+  hears: [FailShape, PoweredOffShape, PoweredOnShape],
   sends: [GuestResultShape],
   emits: [],
   sites: sitesOfHypervisors,
@@ -264,23 +324,19 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/migration.mu:68 */
+/** spec/models/migration.mu:69 */
 function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   const { self, state } = x
+  const assigned = setOf<number | null>(
+    transition.work.resources.items.filter(r => r.sort === 'Primitive').map(r => r.place),
+  )
   state.target = x.wrote(
     0,
-    first(
-      new List<NodeId>(
-        pairs(cluster.hosts).filter(([n, h]) => h === itemAt(transition.work.resources, 0, '69:67').place).map(
-          ([n, h]) => n
-        ),
-      ),
-    ) ??
-      self,
+    first(new List<NodeId>(pairs(cluster.hosts).filter(([n, h]) => has(assigned, h)).map(([n, h]) => n))) ?? self,
   )
 }
 
-/** spec/models/migration.mu:71 */
+/** spec/models/migration.mu:73 */
 function onRun(x: GuestAgentWork, { job }: Run): void {
   const { config, self } = x
   if (x.asked(1, job.task === 'migrate_to')) {
@@ -290,13 +346,13 @@ function onRun(x: GuestAgentWork, { job }: Run): void {
   }
 }
 
-/** spec/models/migration.mu:78 */
+/** spec/models/migration.mu:80 */
 function onCopies(x: GuestAgentWork, { job }: Copies): void {
   const { config, state } = x
   x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target }), config.room)
 }
 
-/** spec/models/migration.mu:79 */
+/** spec/models/migration.mu:81 */
 function onGuestResult(x: GuestAgentWork, { job, code }: GuestResult): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
@@ -310,8 +366,8 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) == transition.work.resources[0].place]) ?? self', field: 'target' },
-  /* 1 */ { kind: 'if', file, line: 72, column: 8, text: 'job.task == "migrate_to"' },
+  /* 0 */ { kind: 'assign', file, line: 71, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
+  /* 1 */ { kind: 'if', file, line: 74, column: 8, text: 'job.task == "migrate_to"' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
@@ -323,7 +379,7 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
   draft: (before, write) => produce<GuestAgentState, Open<GuestAgentState>>(before, write),
 }
 
-/** spec/models/migration.mu:59 */
+/** spec/models/migration.mu:60 */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   hears: Planned | Run,
   emits: Ended,
@@ -332,7 +388,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'models/migration',
-  hash: '82587b6cb7e4144b980d375773569ca14a8ec02ddafb99695ac0d4f313299fd9',
+  hash: 'b1ca955ba9453817891cad9017b232c550ffc946f35194f250bc0105043a37e1',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'models/remote-fencing',
-  hash: '053c90e6bd0cec4bebb96a0760656d658e9b7a288e7671278ccd77ef1dba9c74',
+  hash: '2696bd4b58be1efb02d159482d72c53ffbd2b86f2ec364c3dbf7d00452537ff5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: '3d92d0ae4f758c116de4cd512dd41fbb992309e33c146c548bdd614699973dfd',
+  hash: '59f40b63d4df5074d46cb5dcecd09ae1144f8d494d5efd9335acf77c972dd177',
   config: settings.fields,
   phases: [],
   state: rules.state,

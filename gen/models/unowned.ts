@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: '8cadbe62ff5e03ec973541ac47cd8ba98d9e94c67a74b82c05624832cf5f50cc',
+  hash: '53ff1f3a6016eaaa8c4cd7eb0a1e2ef2a182d36e80f1ac031da09b6c449b46a6',
   config: settings.fields,
   phases: [],
   state: rules.state,

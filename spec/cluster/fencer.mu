@@ -7,7 +7,7 @@
 /// still wanted.
 ///
 /// `FencerLevels` (models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
-/// levels are tried in order (`lowestFirst`). The controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
+/// levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
 
 use types: Regular
 use cluster/fence-levels: Call, Topology, callsOf, levelsOf, queriesOf
@@ -29,6 +29,8 @@ signal Reappeared(node: Node)
 /// The devices have switched off a node that had returned during the attempt. That is no proof of fencing, but the node is probably
 /// down.
 signal SwitchedOffLate(node: Node)
+/// An attempt was abandoned after these devices had switched off their supplies of the node.
+signal LeftSwitchedOff(node: Node, devices: set<text>)
 /// Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `Surveyed` is the answer.
 signal Survey(node: Node)
 signal Surveyed(node: Node, topology: Topology)
@@ -181,11 +183,19 @@ machine Fencer {
       emit SwitchedOffLate(node)
     }
     if done or not attempt.calls[0].required {
-      // A void attempt makes only its remaining optional calls, which switch the power on again.
-      call(node, [c for c in drop(attempt.calls, 1) where not (attempt.void and c.required)])
+      let rest = drop(attempt.calls, 1)
+      if attempt.void and exists c in rest: c.required { abandon(node) } else { call(node, rest) }
     } else {
       nextLevel(node)
     }
+  }
+
+  /// Ends a void attempt in the middle of a level. Supplies that it has switched off stay off, as after a failed level: another node
+  /// may be fencing the same target, and an `on` between its `off` calls would keep the target running.
+  routine abandon(node: Node) {
+    let devices = { c.device for c in attempts[node].request.succeeded where c.action == "off" }
+    if devices != {} { emit LeftSwitchedOff(node, devices) }
+    finish(node, false)
   }
 
   /// Ends an attempt. A valid success is reported even if the request was withdrawn. If an open request remains unanswered, a new

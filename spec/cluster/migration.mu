@@ -6,9 +6,8 @@
 /// anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
 /// (models/migration) check this as `once`.
 
-use cluster/outcomes: Job, Own, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes
+use cluster/outcomes: Job, Own, isObsolete, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes
 use cluster/recovery: lineage
-use cluster/reload: isOutdated, outdatedOn
 use cluster/steps: Step, hostOf, jobOf, probed, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions: recurring
@@ -70,7 +69,7 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
     let own = get(byName, probe.name) ?? {}
     let ahead = { i: s for i, s in early & own where probed(s) != None or taskOf(s) == "stop" }
     for h in indices(work.hosts) {
-      if seemsInactive(work, h, probe, ahead) {
+      if seemsInactive(work, h, probe, ahead) and not isArriving(work, h, probe) {
         steps[id] := Step(deed: Runs(host: h, job: probe), action: -1, after: fencing + keys(ahead), begun: false)
         for a in own & activations { steps[a].after := steps[a].after + { id } }
         id := id + 1
@@ -96,19 +95,30 @@ fn seemsInactive(work: Work, host: int, probe: Job, ahead: map<int, Step>): bool
   return outcomes != [] and not mayRun(outcomes) or exists _, s in ahead: hostOf(s) == Some(host)
 }
 
+/// Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
+/// before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
+fn isArriving(work: Work, host: int, probe: Job): bool =
+  exists r in work.resources:
+    r.name == probe.name
+      and (not r.unique or r.number == probe.number)
+      and r.place == Some(host)
+      and r.migration != None
+
 /// The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
 /// paused.
 fn arrivals(steps: map<int, Step>, job: Job): set<int> =
   { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
-/// partition that has just lost the ticket. A resource with changed parameters must restart anyway. Satellites do not record
+/// partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not record
 /// migrations, so nothing migrates in a cluster that has any.
 fn withSafeMigrations(cib: Cib): Cib {
   if migratable(cib) == {} { return cib }
   var barred = dependentsOfAll(cib, dependencies(cib))
   if exists node in cib.nodes: isSatellite(node) { barred := migratable(cib) }
-  for node in cib.nodes { barred := barred + { i.name for i in outdatedOn(node) } }
+  for node in cib.nodes {
+    barred := barred + { h.name for h in ownOf(node).histories where isObsolete(h, cib) }
+  }
   let never = Block(rule: Known(true), values: { "allow-migrate": raised with { text: "false", truth: Some(false) } })
   return cib with {
     resources: [if r.name in barred then r with { meta: [never] + r.meta } else r for r in cib.resources]
@@ -132,7 +142,7 @@ fn routeOf(work: Work, r: int): Route =
 fn routed(own: Own, job: Job, route: Route, cib: Cib): Own {
   let old =
     exists n in cib.nodes:
-      n.name == route.source and exists h in ownOf(n).histories: h.name == job.name and isOutdated(h)
+      n.name == route.source and exists h in ownOf(n).histories: h.name == job.name and isObsolete(h, cib)
   let outcomes = [
     if o.status == -1 then o with { source: Some(route.source), target: Some(route.target) } else o
     for o in outcomesOf(own, job)

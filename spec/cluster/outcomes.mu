@@ -166,6 +166,8 @@ fn restarting(o: Outcome): Outcome =
     task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
   }
 
+fn cancelsMonitors(job: Job): bool = job.task in { "stop", "demote", "migrate_to" }
+
 /// Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
 fn begun(own: Own, job: Job): Own =
   if job.task == "notify" then own
@@ -175,11 +177,7 @@ fn begun(own: Own, job: Job): Own =
     own,
     job,
     append(
-      [
-        o
-        for o in outcomesOf(own, job)
-        where not replaces(o, job) and (job.task not in { "stop", "demote", "migrate_to" } or o.status != -1)
-      ],
+      [o for o in outcomesOf(own, job) where not replaces(o, job) and (not cancelsMonitors(job) or o.status != -1)],
       inheriting(own, job, outcome(job, -1, -1, 0, false))
     )
   )

@@ -1,14 +1,14 @@
 /// Live migration under faults. The guest travels over a network of its own, which works while the ring is partitioned.
 
-use promises: PoweredOff
+use promises: PoweredOff, PoweredOn
 use cluster: Cluster, Controller, Planned, Run, Ended
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/outcomes: Ending, Job
 use cluster/replication: Replicator
-use models/cluster-cibs: set, sized, value
-use models/cluster-world: Room, RoomPort, FragileDisk, Console, Command, Wish, Gone, Dark, Part, Tear, Fail
+use models/cluster-cibs: set, sized, trial, value
+use models/cluster-world: Room, RoomPort, FragileDisk, Console, Command, Wish, Gone, Dark, Part, Tear, Kill, Fail
 
 message GuestCall(job: Job, target: Node)
 message GuestResult(job: Job, code: int)
@@ -31,6 +31,7 @@ machine Hypervisors {
     guests := guests - { machine }
     unpowered := unpowered + { machine }
   }
+  on PoweredOn(machine) { unpowered := unpowered - { machine } }
   on GuestCall(job, target) from peer {
     when peer not in unpowered else "it has no power"
     var code = 0
@@ -66,7 +67,8 @@ machine GuestAgent {
   timer copies(job: Job) = 1s
 
   on Planned(transition, cluster) {
-    target := first([n for n, h in cluster.hosts where Some(h) == transition.work.resources[0].place]) ?? self
+    let assigned = { r.place for r in transition.work.resources where r.sort == Primitive }
+    target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self
   }
   on Run(job) {
     if job.task == "migrate_to" {
@@ -138,4 +140,68 @@ model MigrationUnseen of Migration {
     timers early <= 1
   }
   expect holds, distinct 39_021
+}
+
+/// The guest has another agent, and node 1 is in standby.
+fn withNewAgent(given: Cluster): Cluster {
+  var cluster = given
+  cluster.cib.resources[0].type := "Other"
+  cluster.cib.nodes[0].permanent := set({ "standby": value("true", Some(true), None) }) + given.cib.nodes[0].permanent
+  return cluster
+}
+
+/// One change of the CIB moves the guest and replaces its agent. Only a stop and a start can apply the new agent.
+model MigrationNewAgent of Migration {
+  nodes members { Console { base: withNewAgent(migrating(sized(3))) } }
+  world {
+    operator Command(wish in { Replace }) at 1 <= 1
+  }
+  always changeApplied: forall o in room: o.guests == { 2 } implies o.starts == 2
+  sometimes live: forall o in room: o.guests == { 2 }
+  expect holds, distinct 174
+}
+
+/// The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
+/// scheduler reads first.
+fn guestClone(count: int): Cluster {
+  let cib = trial(take(["b", "a", "c"], count), true, [10_000])
+  let guest = cib.resources[0]
+  let meta = set({ "clone-max": value("1", None, None) with { score: Some(1) } })
+  let clone = guest with { name: "guests", sort: Clone, members: [1], meta: meta, operations: [] }
+  return migrating(sized(count) with { cib: cib with { resources: [clone, guest with { parent: Some(0) }] } })
+}
+
+/// The loss of a third node interrupts the migration of a clone instance. The migration continues on the new ring.
+model MigrationOfClone of Migration {
+  nodes members { Controller { initial: guestClone(3) } }
+  world {
+    gone after Dark
+    operator Command(wish in { Standby }) at 2 <= 1
+    operator Kill at 3 <= 1
+  }
+  fair weak deliver, restarts
+  fair strong timers
+  begins runs: (forall o in room: o.guests == { 2 }) and forall n in members: n.up and n.idle
+  always undisturbed: forall o in room: o.guests != {}
+  sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
+  always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
+  expect holds, distinct 4_196
+}
+
+/// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
+/// for an orphan, as Pacemaker's does, and restarts it.
+model MigrationOfCloneProbed of MigrationOfClone {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: guestClone(2) },
+    GuestAgent { room: 3 }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Kill at 1 <= 1
+  }
+  always undisturbed: true
+  within rings: forall o in room: o.highest <= 4
+  expect holds, distinct 18_195
 }

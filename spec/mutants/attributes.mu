@@ -3,7 +3,7 @@
 use cluster: Controller
 use cluster/attributes: Attributes
 use models/attributes: AttributeDampened, ScoreFenced, ScoreNotified, ScoreRestart
-use models/migration: MigrationSourceLost, MigrationUnseen
+use models/migration: MigrationNewAgent, MigrationOfClone, MigrationOfCloneProbed, MigrationSourceLost, MigrationUnseen
 
 /// A peer's request is repeated on the next ring, and reaches the next incarnation.
 mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
@@ -55,4 +55,23 @@ mutant MigrationTargetTrusted of Controller on MigrationSourceLost {
 mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
   change `doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)` to ``
   caught by once
+}
+
+/// Every resource that allows it is migrated, although it runs with an agent that the CIB no longer has.
+mutant MigratesWithOldAgent of Controller on MigrationNewAgent {
+  change `withSafeMigrations(asLastHeard(cluster.cib, away))` to `asLastHeard(cluster.cib, away)`
+  caught by changeApplied
+}
+
+/// The target of a partial migration is probed again like any other node.
+mutant ProbesMigrationTarget of Controller on MigrationOfClone {
+  change `work, doubted)` to `work with { resources: [r with { place: None }
+    for r in transition.work.resources] }, doubted)`
+  caught by undisturbed
+}
+
+/// The transition waits for the result of a monitor that a stop has cancelled.
+mutant WaitsForCancelledMonitor of Controller on MigrationOfCloneProbed {
+  change `when cancelsMonitors(job) and` to `when false and`
+  caught by recovers
 }

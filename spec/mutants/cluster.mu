@@ -9,7 +9,7 @@ use cluster/leases: Leases
 use cluster/replication: Replicator
 use models/cluster-edits: TwoWriters
 use models/cluster-words: WordsInParts
-use models/fencer: FencerLevels
+use models/fencer: FencerLevels, FencersOverlap
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges, FrozenProbe, LeaseUnprobed, StartupOrphan, CleanupInFlight, PairPrimaryRestarts,
   PairOrphan, ChangeInFlight, ChangeCorrects, ChangeDemotes, PairFaults, PairWindow, PairRejoins, PairRevokes,
@@ -240,8 +240,14 @@ mutant MissesTheReboot of Fencer on FencerLevels {
 
 /// One of two power supplies is taken for its whole level.
 mutant StopsAtFirstDevice of Fencer on FencerLevels {
-  change `not (attempt.void and c.required)` to `not c.required`
+  change `{ call(node, rest) }` to `{ call(node, [c for c in rest where not c.required]) }`
   caught by reallyFenced
+}
+
+/// A void attempt switches on the supplies that it has switched off, while another node is fencing the same target.
+mutant RestoresPowerEarly of Fencer on FencersOverlap {
+  change `{ abandon(node) }` to `{ call(node, [c for c in rest where not c.required]) }`
+  caught by reallyOff
 }
 
 // ---------------------------------------------------------------- tickets

@@ -1,6 +1,13 @@
 import { levelsOf, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
-import type { FencingOver, FencingWanted, SelfFencing, Shoot, Survey } from '../../../gen/cluster/fencer.ts'
+import type {
+  FencingOver,
+  FencingWanted,
+  LeftSwitchedOff,
+  SelfFencing,
+  Shoot,
+  Survey,
+} from '../../../gen/cluster/fencer.ts'
 import type { Announced, Obey } from '../../../gen/cluster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec } from '../../core/value.ts'
@@ -71,6 +78,11 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
     FencingOver: signal => {
       const { node, action, done } = signal as FencingOver
       if (done) log('fencing', `${nameOf(node)} is ${action === 'on' ? 'unfenced' : 'fenced'}`)
+    },
+    LeftSwitchedOff: signal => {
+      const { node, devices } = signal as LeftSwitchedOff
+      const outcome = `${devices.items.join(', ')} stays switched off until the next reboot by fencing, or until you switch it on`
+      log('fencing', `fencing of ${nameOf(node)} was abandoned because the membership changed: ${outcome}`)
     },
     Announced: signal => {
       const { word, from } = signal as Announced
