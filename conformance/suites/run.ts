@@ -157,8 +157,19 @@ export async function run(names: readonly string[], options: Options): Promise<n
   options.write(
     options.json ? `${JSON.stringify({ version: 1, suites: results }, null, 2)}\n` : results.map(report).join(''),
   )
-  const failed = results.some(one => one.failures.length > 0)
-  return failed ? 1 : 0
+  const failed = results.filter(one => one.failures.length > 0)
+  if (failed.length > 0 && results.length > 1 && !options.json) options.write(recapOf(failed))
+  return failed.length > 0 ? 1 : 0
+}
+
+/** Repeats the beginning of each failure, so that the end of a long report shows what failed. */
+function recapOf(failed: readonly SuiteResult[]): string {
+  const lines = failed.flatMap(({ suite, failures }) =>
+    failures
+      .slice(0, 3)
+      .flatMap(({ name, lines }) => [`${suite}: ${name}`, ...lines.slice(0, 6).map(one => `  ${one}`)]),
+  )
+  return `\nFailed:\n${lines.join('\n')}\n`
 }
 
 /** For a user, a suite without its peer or its recordings says so, and that is no failure. In CI no check passes by being absent. */
