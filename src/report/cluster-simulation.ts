@@ -1,8 +1,9 @@
 import { faultText } from '../simulate/cluster/schedule.ts'
 import type { Counterexample, Tally } from '../simulate/cluster/simulate.ts'
 
-export function tallyText(seed: number, { runs, faults, simulated, excused }: Tally): string {
-  const seeds = runs === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`
+export function tallyText(seed: number, { runs, skipped = 0, faults, simulated, excused }: Tally): string {
+  const range = runs + skipped === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs + skipped - 1}`
+  const seeds = skipped > 0 ? `${runs} of the ${range}` : range
   const beyond = excused > 0 ? `; in ${excused} of them, sites overlapped under faults beyond the assumptions` : ''
   return `${seeds}: ${faults} faults and commands in ${Math.round(simulated / 1000)} simulated seconds${beyond}`
 }

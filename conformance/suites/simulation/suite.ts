@@ -3,22 +3,35 @@ import { simulateClusters } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
 import type { SuiteResult } from '../suite.ts'
 
-/** Random clusters for one minute, or 5,000 of them with MUSTER_NIGHTLY. Each MUSTER_SEED has 5,000 seeds of its own. */
+const seedsPerRange = 5000
+
+/**
+ * Simulates random clusters for one minute, or 5,000 of them with MUSTER_NIGHTLY, or as many as MUSTER_RUNS says. MUSTER_SEED selects
+ * the range of seeds to begin with. MUSTER_SITES=2 skips the clusters that have one site.
+ */
 export async function simulation(): Promise<SuiteResult> {
-  const runs = 5000
-  const seed = 1 + runs * (Number(process.env.MUSTER_SEED ?? 1) - 1)
-  const end = performance.now() + (process.env.MUSTER_NIGHTLY ? Number.POSITIVE_INFINITY : 60_000)
+  const { MUSTER_NIGHTLY, MUSTER_RUNS, MUSTER_SEED = 1, MUSTER_SITES } = process.env
+  const seed = 1 + seedsPerRange * (Number(MUSTER_SEED) - 1)
+  const end = performance.now() + (MUSTER_NIGHTLY || MUSTER_RUNS ? Number.POSITIVE_INFINITY : 60_000)
   const { found, ...tally } = await simulateClusters({
     spec: await shippedSpec(),
     seed,
-    runs,
+    runs: Number(MUSTER_RUNS ?? seedsPerRange),
+    accepts: setup => MUSTER_SITES !== '2' || setup.booth !== undefined,
     enough: () => performance.now() > end,
   })
   const failures = found
     ? [{ name: `seed ${found.seed}`, lines: counterexampleLines(found, 'muster cluster --simulate') }]
     : []
+  const told = [tallyText(seed, tally)]
+  const { runs, faults } = tally
   return {
-    ...{ suite: 'simulation', played: tally.runs, matched: tally.runs - failures.length, looks: tally.faults },
-    ...{ failures, leftOut: [], told: [tallyText(seed, tally)] },
+    suite: 'simulation',
+    played: runs,
+    matched: runs - failures.length,
+    looks: faults,
+    failures,
+    leftOut: [],
+    told,
   }
 }

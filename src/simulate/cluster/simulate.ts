@@ -18,12 +18,16 @@ export interface Campaign {
   readonly runs: number
   /** For how many simulated milliseconds faults begin. */
   readonly duration?: number | undefined
+  /** Seeds whose cluster it rejects are skipped, and do not count as runs. */
+  readonly accepts?: (setup: Setup) => boolean
   /** Asked before each seed. */
   readonly enough?: () => boolean
 }
 
 export interface Tally {
   runs: number
+  /** The seeds that the campaign did not accept. */
+  skipped?: number
   faults: number
   steps: number
   /** Milliseconds. */
@@ -56,8 +60,13 @@ export function drawTrial(
 /** Runs seeds until one violates a property. */
 export async function simulateClusters(campaign: Campaign): Promise<Tally & { readonly found?: Counterexample }> {
   const tally: Tally = { runs: 0, faults: 0, steps: 0, simulated: 0, excused: 0 }
-  while (tally.runs < campaign.runs && !campaign.enough?.()) {
-    const trial = drawTrial(campaign, campaign.seed + tally.runs++)
+  for (let seed = campaign.seed; tally.runs < campaign.runs && !campaign.enough?.(); seed++) {
+    const trial = drawTrial(campaign, seed)
+    if (campaign.accepts?.(trial.setup) === false) {
+      tally.skipped = (tally.skipped ?? 0) + 1
+      continue
+    }
+    tally.runs++
     const run = await runSchedule(trial, trial.faults)
     tally.faults += run.faults.length
     tally.steps += run.steps
