@@ -1,4 +1,4 @@
-// Pacemaker's tools start often and load this module. An import would also load all that `node:fs` exports lazily.
+// Pacemaker's tools load this module at every start. An `import` would also load the lazy exports of `node:fs`.
 const { readFileSync } = process.getBuiltinModule('node:fs')
 
 export interface Account {

@@ -1,6 +1,6 @@
 /**
- * The checks of owner and mode for keys, state folders and sockets. A path is trusted if no other user can change what it leads
- * to: every folder and link on the way belongs to a trusted user, and nobody else can write to those folders.
+ * Checks the owner and mode of keys, state folders and sockets. A path is trusted if no other user can change its target: every folder
+ * and link in it belongs to a trusted user, and no other user can write to those folders.
  */
 import type { Stats } from 'node:fs'
 import type { IpcNetConnectOpts, Socket } from 'node:net'
@@ -12,17 +12,17 @@ const net = process.getBuiltinModule('node:net')
 const path = process.getBuiltinModule('node:path')
 const { O_RDONLY, O_WRONLY, O_CREAT, O_EXCL, O_NOFOLLOW, O_NONBLOCK } = fs.constants
 
-/** Another user could read or change something that must be private. */
+/** Thrown when another user could read or change a file that must be private. */
 export class Untrusted extends Error {
   readonly code = 'EPERM'
 }
 
 interface Policy {
-  /** Another user who may own things on the way. */
+  /** A further user who may own components of the path. */
   readonly alsoTrusted?: number | undefined
-  /** Only the links on the way are checked. */
+  /** Checks only the symbolic links in the path, not its folders. */
   readonly anyFolder?: boolean
-  /** Missing folders are created, up to the last, with this mode. */
+  /** Missing components, including the last, are created as folders with this mode. */
   readonly create?: number
 }
 
@@ -44,7 +44,7 @@ export function makeFolderOf(file: string): void {
   resolve(path.dirname(file), { anyFolder: true, create: 0o755 })
 }
 
-/** Checks the way to a file or socket, and its owner if it exists. */
+/** Checks the path of a file or socket, and its owner if it exists. */
 export function checkTrusted(file: string): void {
   const real = resolve(file, {})
   const stats = fs.lstatSync(real, { throwIfNoEntry: false })
@@ -70,7 +70,7 @@ export function connectTrusted(options: IpcNetConnectOpts, connected?: () => voi
  */
 export function readKeyFile(file: string, kind: 'secret' | 'public' = 'secret'): Buffer {
   const policy = { alsoTrusted: clusterAccount()?.uid }
-  // What is checked is what is read, and a FIFO must not block the daemon.
+  // The checks use the open descriptor, so the file cannot be swapped. O_NONBLOCK keeps a FIFO from blocking the daemon.
   const real = resolve(file, policy)
   const handle = fs.openSync(real, O_RDONLY | O_NONBLOCK | (isKernelLink(real) ? 0 : O_NOFOLLOW))
   try {
@@ -87,7 +87,7 @@ export function readKeyFile(file: string, kind: 'secret' | 'public' = 'secret'):
   }
 }
 
-/** Reads a file of state, unless another user can have written it. */
+/** Reads a state file. Throws if another user could have written it. */
 export function readTrustedFile(file: string): string {
   const handle = openTrusted(file, O_RDONLY)
   try {
@@ -98,7 +98,7 @@ export function readTrustedFile(file: string): string {
   }
 }
 
-/** Opens a new file in a trusted folder. Whatever has its name is removed first, and not written through. */
+/** Creates a file in a trusted folder. An existing file or link of that name is removed first, so no link is followed. */
 export function createFile(file: string, mode: number): number {
   const open = (): number => fs.openSync(file, O_WRONLY | O_CREAT | O_EXCL, mode)
   try {
@@ -110,7 +110,6 @@ export function createFile(file: string, mode: number): number {
   }
 }
 
-/** Writes a file that `createFile` has opened. */
 export function writeNewFile(file: string, text: string, mode: number): void {
   const handle = createFile(file, mode)
   try {
@@ -138,7 +137,7 @@ export function openTrusted(file: string, flags: number, mode = 0o600, owner: 't
   }
 }
 
-/** The path without links. Its last part need not exist, and is checked only if it is a link. */
+/** Resolves symbolic links, and checks each component. The last one need not exist, and is checked only if it is a link. */
 function resolve(file: string, policy: Policy): string {
   const rest = (path.isAbsolute(file) ? file : `${process.cwd()}/${file}`).split('/').filter(Boolean)
   let [real, links] = ['/', 0]
@@ -165,7 +164,7 @@ function resolve(file: string, policy: Policy): string {
   return real
 }
 
-/** The text of these links, such as the target of /dev/stdout or the root of a container, is no path in this namespace. */
+/** Recognises the magic links of /proc, such as the target of /dev/stdout. Their targets need not be paths in this namespace. */
 function isKernelLink(file: string): boolean {
   return /^\/proc\/\d+\/(?:root|cwd|fd\/\d+)$/.test(file)
 }

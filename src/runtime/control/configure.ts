@@ -9,26 +9,26 @@ import { provideServices } from '../../specs/externs/services.ts'
 import { overhead } from '../ring/envelope-bytes.ts'
 import { spokenKnet } from '../ring/knet/settings.ts'
 
-/** What a machine is configured with, by the names of its `config` fields; an option that is not there is `null`. */
+/** The values of a machine's `config` fields, by name. An unset option is `null`. */
 export type MachineConfig = Readonly<Record<string, Value>>
 
 /** The group with views that a node takes part in (`spec/views.mu`). */
 export interface ViewGroup {
   /** 1 to 114 bytes of UTF-8; the same on all nodes that take part. */
   readonly group: string
-  /** The nodes that take part, where not all of the ring do: the same on each of them. */
+  /** The participating nodes, if not all nodes of the ring participate. The list must be the same on each of them. */
   readonly participants?: readonly NodeId[]
 }
-/** When a member of a new ring says what it brings: `Speaking` of `spec/votequorum.mu`. */
+/** When a member of a new ring multicasts its votes: `Speaking` of `spec/votequorum.mu`. */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
-/** Where corosync 3.1 differs from votequorum(5), which of both a node keeps to: `Promises` of `spec/votequorum.mu`. */
+/** Whether a node follows votequorum(5) or corosync 3.1 where they differ: `Promises` of `spec/votequorum.mu`. */
 export type Promises = 'Manual' | 'Corosync31'
 
 /**
- * What a corosync.conf says to the machines of `spec/`, by machine: renaming and no more. What follows from the
- * options, and which of them contradict each other, the machines say themselves (`require`). On a real node services have
- * their turns after each ring (`Synchronised`). Without `views` the node has no group with views.
+ * Maps the options of a corosync.conf to the configurations of the machines in `spec/`. The machines themselves derive further values
+ * and reject contradictions (`require`). Real nodes synchronise their services after each membership change (`Synchronised`). Without
+ * `views`, the node has no group with views.
  */
 export function machineConfigs(
   conf: CorosyncConf,
@@ -78,7 +78,7 @@ export function machineConfigs(
       promises,
     },
     Views: { group: views ? latin1(groupBytes(views.group) as Buffer) : null, underWay: 2 ** 20 },
-    // Half of a pair may have quorum alone; no process is there before a client comes.
+    // With two_node, both halves may be quorate at once. No process is present until a client joins.
     ViewFilter: { enabled: views !== undefined, participants, present: false, uniqueQuorum: !quorum.twoNode },
   }
 }
@@ -86,14 +86,14 @@ export function machineConfigs(
 /** The largest payload of a UDP datagram over IPv4. */
 export const largestUdp = 65_507
 
-/** Totem's largest packet. knet cuts it to size itself; it still fits one datagram, should a peer turn out to speak udpu. */
+/** The size of Totem's largest packet. knet fragments packets itself, but they must fit one datagram in case a peer uses udpu. */
 export function packetSizes({ totem, spans }: CorosyncConf): Readonly<Record<'knet' | 'udpu', number>> {
   const sealing = totem.encrypted ? overhead : 0
   const udpu = Math.min(totem.netmtu, largestUdp) - sealing
   return { udpu, knet: spans.has('totem.netmtu') ? udpu : largestUdp - sealing }
 }
 
-/** What a corosync.conf says that may change while a node runs: `Settings` of `spec/votequorum.mu`, in their order. */
+/** The quorum options that a reload may change: the fields of `Settings` in `spec/votequorum.mu`, in their order. */
 export function settingsOf({ quorum, nodes }: CorosyncConf): MachineConfig {
   return {
     votes: mapOf(nodes.map(node => [node.id, node.votes] as const)),
@@ -115,16 +115,13 @@ function tieBreaker({ autoTieBreaker, autoTieBreakerNode: chosen }: QuorumConf):
   return rec({ kind: 'Listed', _1: new List(chosen) })
 }
 
-/**
- * One node of a stack with these configurations. A machine takes the fields that it declares; `refused` has its own
- * words for what it does not take.
- */
+/** Configures one node of a stack. Each machine takes only the fields that it declares. `refused` lists the machines' objections. */
 export function configureNode(
   stack: Stack,
   self: NodeId,
   configs: Readonly<Record<string, MachineConfig>>,
 ): { readonly node: Node } | { readonly refused: readonly string[] } {
-  // What is configured here speaks to the wire.
+  // These nodes use the real wire formats, which need the services' extern functions.
   provideServices()
   const contexts: Context<unknown>[] = []
   const refused: string[] = []
@@ -138,7 +135,7 @@ export function configureNode(
   return refused.length > 0 ? { refused } : { node: { stack, self, contexts } }
 }
 
-/** One node of a corosync.conf. */
+/** Configures one node from a corosync.conf. */
 export function configureFromConf(
   conf: CorosyncConf,
   stack: Stack,
@@ -155,8 +152,8 @@ const notCounted =
   'without provider: corosync_votequorum corosync counts no votes and treats every partition as quorate; Muster counts them anyway'
 
 /**
- * The options of a file that nothing here makes use of: warnings where they stand, since they change the outcome. A quorum device is
- * explored with whatever its daemon may do. A node that has `served` corosync's libraries stands where corosync stood.
+ * Returns a warning for each option that Muster ignores. `use` is `served` if the node replaces corosync for its client libraries, and
+ * `explored` for the model checker, which covers every behaviour of a quorum device.
  */
 export function leftOut(conf: CorosyncConf, use: 'run' | 'served' | 'explored' = 'run'): Diagnostic[] {
   const { quorum, totem, spans } = conf

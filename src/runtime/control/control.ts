@@ -1,3 +1,8 @@
+/*
+ * The control socket of a daemon: its server, and a minimal client. `connection.ts` serves one client, and `quota.ts` bounds the
+ * memory of all clients. The folder also configures and reloads a node, and provides its log, status and metrics.
+ */
+
 import { chmodSync, unlinkSync } from 'node:fs'
 import { createConnection, createServer, type Server } from 'node:net'
 import path from 'node:path'
@@ -16,17 +21,14 @@ const longestPath = 107
 export type { Served } from './conversation.ts'
 
 export interface Control {
-  /** One line, without its newline, to a client that asked before; nothing when it is gone. Never waits. */
+  /** Sends one line, given without its newline, to a client if it is still connected. It never blocks. */
   readonly tell: (client: number, line: string) => void
-  /** A message for clients, to each as it speaks: as this line, or as a frame. */
+  /** Sends a group message to clients, as a line or as a frame according to each client's encoding. */
   readonly deliver: (clients: Iterable<number>, delivery: DeliveryParts, line: () => string) => void
   readonly close: () => Promise<void>
 }
 
-/**
- * Listens on a unix socket. A socket file that nobody answers on is what a killed node left and is replaced; one that
- * answers belongs to a running node, and this rejects.
- */
+/** Listens on a unix socket. A stale socket file from a killed node is replaced. Rejects if a running node listens on it. */
 export async function openControl(path: string, served: Served): Promise<Control> {
   checkPath(path)
   checkTrusted(path)
@@ -60,10 +62,10 @@ export async function openControl(path: string, served: Served): Promise<Control
   }
 }
 
-/** A node has answered, and does not do it. */
+/** The node answered the request with an error. */
 export class Refusal extends Error {}
 
-/** Asks a running node; rejects when none listens, when it does not answer in `ms`, or with a `Refusal`. */
+/** Sends one request to a node. Rejects if no node listens, if the connection is idle for `ms`, or with a `Refusal`. */
 export function ask(path: string, request: { readonly do: string }, ms = 5000): Promise<Json> {
   return new Promise((resolve, reject) => {
     checkPath(path)
@@ -74,7 +76,7 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
     socket.on('connect', () => socket.write(`${JSON.stringify(request)}\n`))
     socket.on('data', (more: string) => {
       text += more
-      // Only the new part: an answer can have megabytes.
+      // Search only the new chunk, because an answer can have megabytes.
       if (!more.includes('\n')) return
       socket.end()
       const answer = JSON.parse(text.slice(0, text.indexOf('\n'))) as Json
@@ -86,7 +88,7 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
   })
 }
 
-/** Asks a running node and stays: every line that comes back is told, the answer first. Resolves when the node hangs up. */
+/** Sends a request, and passes the answer and every later line to `onLine`. Resolves when the node closes the connection. */
 export function follow(path: string, request: { readonly do: string }, tell: (line: Json) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     checkPath(path)
@@ -132,8 +134,8 @@ function answers(path: string): Promise<boolean> {
 }
 
 /**
- * Whoever can connect can replace the CIB, so the socket has mode 0600 from its first moment: `listen` binds before it returns.
- * A worker thread cannot set the umask, and changes the mode right afterwards.
+ * Any client can replace the CIB, so the socket is created with mode 0600: `listen` binds before it returns. A worker thread cannot
+ * set the umask, and changes the mode immediately afterwards.
  */
 function listen(server: Server, path: string): Promise<void> {
   return new Promise((resolve, reject) => {
@@ -152,7 +154,7 @@ function listen(server: Server, path: string): Promise<void> {
   })
 }
 
-/** Where a node listens for `muster status`. */
+/** The path of the control socket in a state folder. */
 export function controlPath(folder: string): string {
   return path.join(folder, 'control')
 }

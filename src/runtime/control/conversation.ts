@@ -6,39 +6,39 @@ import { inSlice, sliceIsOver, turnHasTime } from '../host/slices.ts'
 import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../protocol/request.ts'
 import { type Consumer, longestTurn, type Quota } from './quota.ts'
 
-/** A CIB of 16 MiB as a JSON string; in bytes. */
+/** The size limit of a line, in bytes. It fits a CIB of 16 MiB as a JSON string. */
 export const longestLine = 24 * 2 ** 20
-/** Longer lines, and longer frames, are large requests: the clients take turns in sending them. */
+/** Longer lines and frames are large requests, which are read from one client at a time. */
 const [shortLine, shortFrame] = [32 * 2 ** 10, 128 * 2 ** 10]
-/** A client that has left so much unread is told that it is slow; at four times as much it is dropped. In bytes. */
+/** A client with this many unread bytes is sent a `slow` event. At four times as many, it is dropped. */
 const slowAt = 2 * 2 ** 20
-/** So many bytes of large messages do not count as unread. */
+/** Up to this many bytes of large messages do not count as unread. */
 const mostExcused = 32 * 2 ** 20
-/** So much is written at once at most, in characters or bytes, but for what is larger by itself. */
+/** Buffered output is flushed as soon as it exceeds this many characters or bytes. */
 const longestWrite = 64 * 2 ** 10
 /** How long a dropped client has to read the rest, in milliseconds. */
 const patience = 5_000
 
-/** Clients have numbers, given out once. */
+/** The daemon's handlers for clients. Each client has a number that is never reused. */
 export interface Served {
-  /** Until an answer is there, nothing more is read of this client: answers come in the order of the requests. */
+  /** No further request of the client is read until the answer is ready, so answers keep the order of the requests. */
   readonly answer: (request: Request, client: number) => Json | Promise<Json>
   readonly gone: (client: number) => void
 }
 
-/** One connection, from the node's side. Nothing here waits. */
+/** The node's side of one connection. No method blocks. */
 export interface Client {
   readonly tell: (json: string) => void
   readonly deliver: (delivery: DeliveryParts, line: () => string) => void
-  /** Hangs up, once what was said is read. */
+  /** Closes the connection once the pending output is written. */
   readonly end: () => void
 }
 
-/** A way to speak: in lines or in frames. What is said waits until it is flushed. */
+/** The encoding of a connection: JSON lines or binary frames. Output is buffered until `flush`. */
 interface Way {
-  /** What is asked next; `undefined` as long as that is not all there. */
+  /** Parses the next request. Returns `undefined` while it is incomplete. */
   readonly next: () => Request | FramesRequest | BadRequest | undefined
-  /** Why there will be no next. */
+  /** Returns an error if the incomplete request exceeds the size limit. */
   readonly endless: () => BadRequest | undefined
   readonly waiting: () => number
   readonly text: (json: string) => void
@@ -51,11 +51,11 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   let way = inLines(inbox, write)
   let framed = false
   let slow = false
-  /** Of the large messages since all was read: one alone may be longer than the limits, and several may end together. */
+  /** Bytes of large messages since the last drain. They are exempt from the limits, which a single message may exceed. */
   let excused = 0
-  /** It waits for an answer, or for its slice. */
+  /** Whether the client waits for an answer or for a time slice. */
   let busy = false
-  /** Nothing more is said or heard: it was dropped, or what it says has no end. */
+  /** Whether the connection is closed or closing. Nothing more is sent or parsed. */
   let over = false
   const consumer: Consumer = {
     unread: () => socket.writableLength + way.waiting(),
@@ -71,13 +71,13 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   }
   quota.add(consumer)
 
-  /** Whether all is with the system already. */
+  /** Returns whether the kernel has accepted all output. */
   function write(what: string | Buffer): boolean {
     if (!socket.writableEnded && !socket.destroyed) socket.write(what)
     return socket.writableLength === 0
   }
 
-  /** Whether the client is to be told more; says to it when it is slow, and drops it when it is too slow. */
+  /** Returns whether more output may be sent. Warns a slow client, and drops one that is too slow. */
   function open(): boolean {
     if (over || socket.writableEnded || socket.destroyed) return false
     const waiting = socket.writableLength + way.waiting()
@@ -85,7 +85,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
       hangUp({ event: 'dropped', waiting })
       return false
     }
-    // What one turn of the loop says leaves in one write: a packet of the ring may hold a hundred messages.
+    // The output of one turn of the event loop is written at once, because a ring packet may hold a hundred messages.
     if (way.waiting() === 0) setImmediate(flush)
     if (waiting - excused > slowAt && !slow) {
       slow = true
@@ -120,7 +120,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     way.text(JSON.stringify(last))
     flush()
     socket.end().resume()
-    // What waits for it is thrown away when it does not read it soon.
+    // Pending output is discarded if the client does not read it soon.
     setTimeout(() => socket.destroy(), patience).unref()
   }
 
@@ -136,7 +136,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
       })
   }
 
-  /** Answers requests until none is left, the client has too much to read, or the ring needs a turn. */
+  /** Answers requests until none is left, the client has too much unread output, or the time slice ends. */
   function work(hasTime: () => boolean = turnHasTime): void {
     while (!over && !busy && inbox.size > 0) {
       if (!quota.mayAnswer(consumer)) return void socket.pause()
@@ -164,7 +164,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   }
 
   function continueLater(): void {
-    // The traffic of applications comes in frames.
+    // Applications send their traffic in frames, so only a backlog of lines counts as a flood.
     if (!framed) noteFlood()
     busy = true
     socket.pause()
@@ -189,7 +189,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     }
   }
 
-  /** Said as things were said up to here; what comes behind it, on both sides, is frames. */
+  /** Acknowledges in the current encoding. After that, both sides use frames. */
   function beginFrames(): void {
     tell('{"result":"Ok"}')
     if (framed) return
@@ -228,7 +228,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
 
 function inLines(inbox: Inbox, write: (lines: string) => void): Way {
   let said = ''
-  /** A long line that does not begin like an object is not kept until its end. */
+  /** A long line that does not begin like an object is discarded as it arrives, and answered when it ends. */
   let skipped: { readonly answer: BadRequest; bytes: number } | undefined
   const text = (line: string) => {
     said += `${line}\n`

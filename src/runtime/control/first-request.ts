@@ -4,7 +4,7 @@ import { countGarbage } from '../host/garbage.ts'
 
 /** A scraper sends a line and a few headers. */
 export const longestHead = 8_192
-/** What follows the first request is discarded: to close a socket with unread input would reset it, and cut the answer short. */
+/** Input after the first request is read and discarded up to this size. Closing with unread input would reset the connection. */
 const mostDiscarded = 256 * 2 ** 10
 
 /**

@@ -9,22 +9,21 @@ import { longestHead, onFirstRequest } from './first-request.ts'
 export interface Listen {
   /** An IP address. */
   readonly address: string
-  /** 0: any that is free. */
+  /** 0 selects any free port. */
   readonly port: number
 }
 
 export interface MetricsServer {
-  /** Where it listens. */
   readonly url: string
   readonly close: () => Promise<void>
 }
 
-/** By path. `body` is undefined while the node starts. */
+/** Documents by URL path. `body` returns `undefined` while the node starts. */
 export type Documents = Readonly<Record<string, { readonly type: string; readonly body: () => string | undefined }>>
 
 interface Site {
   readonly documents: ReadonlyMap<string, { readonly type: string; readonly body: () => Buffer | undefined }>
-  /** It listens on loopback. */
+  /** Whether the server listens on loopback. */
   readonly local: boolean
 }
 
@@ -38,12 +37,12 @@ const always = {
 }
 
 const mostConnections = 16
-/** In milliseconds: for the request to arrive, and then for the answer to be read. */
+/** The time for the request to arrive, and then for the answer to be read, in milliseconds. */
 const patience = { request: 5_000, answer: 10_000 }
 /** However many clients ask, a document is computed at most once in this time. */
 const freshMs = 1000
 
-/** `[ADDRESS:]PORT`, an IPv6 address in brackets; without an address loopback. `null` when it is neither. */
+/** Parses `[ADDRESS:]PORT`, with an IPv6 address in brackets. The default address is loopback. Returns `null` if invalid. */
 export function readListen(text: string): Listen | null {
   const [, bracketed, plain, digits] = /^(?:\[([^\]]*)\]:|([^:[\]]*):)?(\d{1,5})$/.exec(text) ?? []
   const address = bracketed ?? plain ?? '127.0.0.1'
@@ -59,8 +58,8 @@ export function isLoopback(address: string): boolean {
 }
 
 /**
- * Answers `GET /metrics` with `text()`, in Prometheus' text format, and serves `more`; 503 while there is none. Rejects when the address
- * cannot be had. Each connection gets one answer.
+ * Serves `text()` at `/metrics`, in Prometheus' text format, and the documents in `more`. An undefined body gives status 503. Each
+ * connection gets one answer. Rejects if the address cannot be bound.
  */
 export async function openMetrics(
   { address, port }: Listen,
@@ -73,7 +72,7 @@ export async function openMetrics(
   const site = { documents, local: isLoopback(address) }
   const http = createHttpServer({ maxHeaderSize: longestHead }, (request, response) => answer(request, response, site))
   http.on('clientError', (_, connection) => connection.destroy())
-  /** The oldest first, each with what cancels its timeout. */
+  /** The open sockets, oldest first, each with the function that cancels its timeout. */
   const sockets = new Map<Socket, () => void>()
 
   function drop(socket: Socket): void {
@@ -134,7 +133,7 @@ function answer(request: IncomingMessage, response: ServerResponse, { documents,
   const found = documents.get(path)
   if (!found) say(404, 'metrics are at /metrics, and the status page is at /\n')
   else if (request.method !== 'GET' && request.method !== 'HEAD') say(405, 'GET\n', { allow: 'GET, HEAD' })
-  // Scrapers and their proxies send any name.
+  // `/metrics` is exempt, because scrapers and their proxies send arbitrary host names.
   else if (local && path !== '/metrics' && !namesLoopback(request.headers.host))
     say(403, 'the status page answers only to localhost and loopback addresses\n')
   else {

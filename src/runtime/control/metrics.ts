@@ -2,13 +2,13 @@ import type { QuorumStatus } from '../groups/quorum-info.ts'
 import type { Status } from './narrate.ts'
 import type { TallyCounts } from './tally.ts'
 
-/** How a node is at one moment, for a scrape. */
+/** A snapshot of a node for one scrape. */
 export interface Measured {
   readonly status: Status
   /** Absent when the node counts no votes. */
   readonly quorum: QuorumStatus | undefined
   readonly tally: TallyCounts
-  /** This node's address on the ring, and whether the system takes datagrams for it. */
+  /** This node's address on the ring. `up` is whether the kernel accepted its last datagram. */
   readonly address: string
   readonly up: boolean
 }
@@ -24,8 +24,8 @@ export interface Metric {
 }
 
 /**
- * Prometheus' text exposition format 0.0.4. Where ha_cluster_exporter (doc/metrics.md) has a name for something it is
- * that name, with its labels; what only Muster knows begins with `muster_`.
+ * Prints Prometheus' text exposition format 0.0.4. Metrics that ha_cluster_exporter (doc/metrics.md) also has use its names and
+ * labels. The others begin with `muster_`.
  */
 export function metricsText(measured: Measured): string {
   return printMetrics([...corosyncMetrics(measured), ...ownMetrics(measured), ...linkMetrics(measured.status)])
@@ -124,7 +124,7 @@ function printLabels(labels: Labels): string {
   return all.length === 0 ? '' : `{${all.join(',')}}`
 }
 
-/** The three characters that the format escapes in the value of a label. */
+/** Escapes backslashes, newlines and quotes in the value of a label. */
 export function escapeLabel(value: string): string {
   if (!/[\\\n"]/.test(value)) return value
   return value.replace(/\\/g, '\\\\').replace(/\n/g, '\\n').replace(/"/g, '\\"')

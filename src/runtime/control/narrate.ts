@@ -7,12 +7,12 @@ import { type ViewStatus, viewStatus } from '../groups/view-status.ts'
 import { ringName } from '../ring/ring-name.ts'
 import type { LinkStatus } from '../ring/udp.ts'
 
-/** How a node is, for `muster status`; what no machine of the stack knows is absent. */
+/** The answer to `muster status`. A field is absent if no machine of the stack provides it. */
 export interface Status {
   readonly node: NodeId
   readonly incarnation: number
   readonly phase?: string
-  /** These two are a satellite's; `parent` only while it has one. */
+  /** Only a satellite has these two fields, and `parent` only while it has a parent. */
   readonly satellite?: boolean
   readonly parent?: NodeId
   /** As corosync writes it: representative and sequence, both in hexadecimal. */
@@ -26,23 +26,23 @@ export interface Status {
   readonly totalVotes?: number
   /** Absent when the node has no group with views. */
   readonly views?: ViewStatus
-  /** By satellite the node that has it, or `null`; absent when there are none. */
+  /** The parent of each satellite, or `null`. Absent if there are no satellites. */
   readonly satellites?: Readonly<Record<string, NodeId | null>>
   /** Over knet: each link to each peer. */
   readonly links?: readonly LinkStatus[]
   /** Milliseconds since its start. */
   readonly uptime: number
-  /** Datagrams by what became of them. */
+  /** Counts of datagrams by outcome. */
   readonly counters: Readonly<Record<string, number>>
 }
 
-/** Follows what a node says: what that was last is how it is. */
+/** Logs a node's signals, and remembers its latest ring for the status. */
 export interface Narrator extends Listener {
   readonly status: (state: NodeState) => Omit<Status, 'node' | 'incarnation' | 'uptime' | 'counters' | 'satellites'>
 }
 
 export interface Remark {
-  /** The signal that it comes from. */
+  /** The kind of the signal that caused the entry. */
   readonly event: string
   readonly text: string
 }
@@ -60,8 +60,8 @@ interface QuorumChanged {
 }
 
 /**
- * Tells what is worth saying, one line each. Knows the signals of `spec/types.mu` and `spec/votequorum.mu`; any other is told by its
- * name.
+ * Logs one line for each notable signal. Known signals have their own wording, internal ones are skipped, and any other is logged by
+ * its name.
  */
 export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
   let regular: Regular | undefined
@@ -71,9 +71,9 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     'Sequenced',
     'Transitional',
     'Activate',
-    // For the quorum device and for whoever asked.
+    // These go to the quorum device, or answer a request.
     ...['NodeListChanged', 'QuorumReported', 'Answered', 'Info', 'NoInfo'],
-    // What runs is told when it has ended.
+    // Operations are logged when they end.
     ...['Run', 'Shoot', 'Survey', 'Deferred', 'PeersAre', 'Answer', 'Released'],
     // The resource service logs these in full, or they are for monitors.
     ...['Revised', 'Acknowledged', 'Superseded', 'InForce', 'Discarded', 'FencingFailed', 'FencedAlive'],
@@ -123,7 +123,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
   return {
     hears: kind => {
       const remark = remarks[kind]
-      // What machines say to each other is no news.
+      // Signals between machines are not logged.
       if (!remark && inner.has(kind)) return undefined
       return signal => {
         const text = remark ? remark(signal) : words(kind)
@@ -143,7 +143,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
   }
 }
 
-/** With the ring that they belong to, which may be the one before the latest. */
+/** The vote counts and the ring on which they were decided, which may precede the latest ring. */
 function votesNow(node: Node, state: NodeState): Partial<Status> {
   const report = quorumReport(node, state)
   if (!report) return {}
@@ -158,7 +158,7 @@ function votesNow(node: Node, state: NodeState): Partial<Status> {
   }
 }
 
-/** `TokenLostInCommit` as `token lost in commit`. */
+/** Converts `TokenLostInCommit` to `token lost in commit`. */
 function words(name: string): string {
   return name.replace(/(?<=[a-z0-9])(?=[A-Z])/g, ' ').toLowerCase()
 }

@@ -1,6 +1,6 @@
-/** Up to so many bytes of unread output are any client's own affair. */
+/** A client with at most this many bytes of unread output is never throttled. */
 const allowance = 128 * 2 ** 10
-/** From here on nothing more is read of a client until it has read its answers: one client's, and all clients' together. */
+/** Above these amounts of unread output, for one client and for all together, a client's requests wait until it reads. */
 const manyUnread = { client: 2 ** 20, all: 4 * 2 ** 20 } as const
 /** Bytes that may have been read beyond the longest request before it is refused. */
 const overshoot = 256 * 2 ** 10
@@ -10,20 +10,20 @@ export const longestTurn = 5_000
 export interface Consumer {
   /** Bytes of output that the client has not read. */
   readonly unread: () => number
-  /** It may send a large request, into this memory, which is its own until `endTurn`. */
+  /** Lets the client send a large request. It owns this buffer until `endTurn`. */
   readonly beginTurn: (memory: Buffer) => void
-  /** Its turn has taken too long. */
+  /** Called when the client's turn has taken too long. */
   readonly evict: () => void
 }
 
 /** Bounds the memory that the clients of one control socket hold together. Large requests are read one at a time. */
 export class Quota {
   readonly #consumers = new Set<Consumer>()
-  /** The first has its turn. */
+  /** The clients with a large request, in order of arrival. It is the first one's turn. */
   readonly #senders = new Set<Consumer>()
   readonly #longestRequest: number
   #timer: NodeJS.Timeout | undefined
-  /** One turn after the other uses it, and it is freed when none has for a while. */
+  /** Successive turns share this buffer. It is freed after an idle period. */
   #memory: Buffer | undefined
   #idle: NodeJS.Timeout | undefined
 
@@ -49,7 +49,7 @@ export class Quota {
     )
   }
 
-  /** Whether more may be read of the client's large request. If not, `beginTurn` follows. */
+  /** Whether more of the client's large request may be read. If not, `beginTurn` is called later. */
   mayRead(consumer: Consumer): boolean {
     if (!this.isSending(consumer)) {
       this.#senders.add(consumer)

@@ -8,7 +8,7 @@ import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { MachineConfig } from './configure.ts'
 
-/** How datagrams go: sealed with the keys of these files or plain, over knet or udpu. */
+/** The transport settings: the key files if traffic is encrypted, and the knet settings unless the transport is udpu. */
 export interface Wire {
   readonly keyfiles: readonly string[] | undefined
   readonly knet: KnetSettings | undefined
@@ -19,10 +19,10 @@ export interface ConfSource {
   readonly text: string
 }
 
-/** A corosync.conf, and what a running node takes from it. */
+/** A corosync.conf, with the settings that a running node takes from it. */
 export interface Loaded<Nodes> {
   readonly source: ConfSource
-  /** As `settingsOf` makes them. */
+  /** The result of `settingsOf`. */
   readonly settings: MachineConfig
   /** The timers and limits of `Evs`. */
   readonly totem: MachineConfig
@@ -30,35 +30,35 @@ export interface Loaded<Nodes> {
   readonly wire: Wire
 }
 
-/** `refused`: what is wrong with the file, and where. */
+/** `refused` describes the error in the file and its position. */
 export type Reread<Nodes> = Loaded<Nodes> | { readonly refused: string }
 
-/** What a node was started with, and how to read it again: the file, or `text` in its place. */
+/** The initial configuration of a node. `reread` loads the file again, or `text` instead of it. */
 export interface Configuration<Nodes> {
   readonly first: Loaded<Nodes>
   readonly reread: (inForce: Loaded<Nodes>, text?: string) => Promise<Reread<Nodes>>
 }
 
 export interface ReloadWatcher {
-  /** Before the file is read. */
+  /** Called before the file is read. */
   readonly began: () => void
-  /** After everything has taken effect; without a source if the reload was rejected. */
+  /** Called after the reload has taken effect, or with `undefined` if it was rejected. */
   readonly ended: (source: ConfSource | undefined) => void
 }
 
-/** Changes run one after the other. Each resolves with the reason if nothing has changed. */
+/** Applies changes one at a time. Each method resolves with the reason if the change was rejected. */
 export interface Reloader {
   readonly source: () => ConfSource
   /** Reads the configuration and the keys again. */
   readonly reload: () => Promise<string | undefined>
-  /** Takes this text for the file's, unless it needs a restart. No key is read, and no watcher called. */
+  /** Applies this text instead of the file's, unless it needs a restart. It reads no keys and calls no watchers. */
   readonly apply: (text: string) => Promise<string | undefined>
   readonly watch: (watcher: ReloadWatcher) => void
 }
 
 export interface ReloadParts<Nodes> {
   readonly configuration: Configuration<Nodes>
-  /** Why the running node cannot take a list that is valid in itself. */
+  /** Returns the reason if the running node cannot adopt an otherwise valid nodelist. */
   readonly objection?: (next: Nodes) => string | undefined
   readonly relist: (nodes: Nodes) => void
   readonly transport: Pick<Transport, 'rekey' | 'knet'>
@@ -67,7 +67,7 @@ export interface ReloadParts<Nodes> {
   readonly log: (event: string, text: string) => void
 }
 
-/** Everything is read, and new links are bound, before anything changes. votequorum is told either way, and has the last word. */
+/** A reload reads all files and binds new links before it changes anything. votequorum is always notified, and can veto it. */
 export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
   const { configuration, transport, command, log } = parts
   const watchers: ReloadWatcher[] = []

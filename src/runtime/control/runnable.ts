@@ -5,13 +5,13 @@ import { MAX_MESSAGE } from '../../formats/knet/frame.ts'
 import { againstKnet, spokenKnet } from '../ring/knet/settings.ts'
 import { largestUdp } from './configure.ts'
 
-/** What timers of Node take. */
+/** The longest delay of Node's timers. */
 const longestTimer = 0x7fff_ffff
 const leastPacket = 256
 
 type Say = (severity: Diagnostic['severity'], code: string, paths: string, message: string, hint?: string) => void
 
-/** Where nodes of Muster differ from corosync: errors for what they cannot run with, warnings for what they do without. */
+/** Reports where Muster differs from corosync: errors for settings that it cannot run, and warnings for those that it ignores. */
 export function forNodes(conf: CorosyncConf): Diagnostic[] {
   const found: Diagnostic[] = []
   const start: Span = { start: 0, end: 0, line: 1, column: 1 }

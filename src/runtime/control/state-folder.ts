@@ -10,8 +10,8 @@ export type DaemonKind = keyof typeof systemFolders
 const local = '.muster'
 
 /**
- * The state folder that is meant without `--state`, or what to say: that of the one daemon below `.muster`, else that of the first
- * installed daemon of these kinds.
+ * Finds the state folder for a command without `--state`: that of the only daemon below `.muster`, or else that of the first installed
+ * daemon of these kinds. Otherwise returns an error message.
  */
 export function stateFolder(kinds: readonly DaemonKind[]): { readonly state: string } | { readonly wrong: string } {
   const found = (existsSync(local) ? readdirSync(local) : [])
@@ -19,7 +19,7 @@ export function stateFolder(kinds: readonly DaemonKind[]): { readonly state: str
     .filter(folder => existsSync(controlPath(folder)))
     .sort()
   const installed = kinds.map(kind => systemFolders[kind])
-  // By the folder: a user who may not look into it is to hear just that.
+  // Test the folder, not the socket, so that a user without access to it gets a permission error.
   const state = found[0] ?? installed.find(folder => existsSync(folder))
   if (state !== undefined && found.length <= 1) return { state }
   const which =

@@ -2,16 +2,16 @@ import type { Named } from '../../core/machine.ts'
 import type { NodeStep } from '../../core/stack.ts'
 import type { Listener } from '../groups/listeners.ts'
 
-/** Counts what a node's steps come to. The names are those of signals and messages of the specs: a closed list. */
+/** Counts a node's steps, tokens and selected signals for the metrics. */
 export interface Tally extends Listener {
-  /** Of a step, all but its signals. */
+  /** Counts a step. Its signals are counted through `Listener`. */
   readonly observe: (step: NodeStep) => void
   readonly counts: () => TallyCounts
 }
 
 export interface TallyCounts {
   readonly steps: number
-  /** Tokens that were taken: one a rotation. */
+  /** Tokens accepted, one for each rotation. */
   readonly tokens: number
   /** Messages of the ring that were handed to services, in its order. */
   readonly deliveries: number

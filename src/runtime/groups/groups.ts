@@ -1,3 +1,8 @@
+/*
+ * Adapters between clients of the control socket and the machines: process groups here, groups with views in `views.ts`, and
+ * votequorum in `quorum.ts`. Each turns requests into signals, and signals into answers and events. The specs make all decisions.
+ */
+
 import type { Named, NodeId } from '../../core/machine.ts'
 import { maker, type Rec, rec } from '../../core/value.ts'
 import type { DeliveryParts } from '../../formats/control-frames.ts'
@@ -9,24 +14,24 @@ import { ringName } from '../ring/ring-name.ts'
 import { handed, type Said } from './handed.ts'
 import type { Listener } from './listeners.ts'
 
-/** The clients of process groups on this node: between connections and the signals of `spec/cpg.mu`. It decides nothing. */
+/** Connects this node's clients of process groups to `spec/cpg.mu`. */
 export interface Groups extends Listener {
-  /** What becomes of a request of the client with this number; what it causes for others is told to them. */
+  /** Answers a client's request. The events that it causes are sent to the affected clients. */
   readonly ask: (client: number, request: GroupRequest) => Json
-  /** The client's connection is gone. */
+  /** Called when the client disconnects. */
   readonly gone: (client: number) => void
 }
 
 export interface GroupPorts {
-  /** Gives the node a signal; it is observed before this returns. `false` when nobody hears it. */
+  /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
   readonly hear: (signal: Named) => boolean
-  /** One line for a client, without its newline. */
+  /** Sends a client one line, given without its newline. */
   readonly tell: (client: number, line: string) => void
-  /** A message for clients, each in its own way; the line is made when one of them is to get it. */
+  /** Sends a group message to clients. `line` is called only for clients that use JSON lines. */
   readonly deliver: (clients: Iterable<number>, delivery: DeliveryParts, line: () => string) => void
 }
 
-/** The words of cpg_join(3) for why a process came or went. */
+/** The reasons of cpg_join(3) why a process joined or left. */
 const reasons: Readonly<Record<string, string>> = {
   ByJoin: 'join',
   ByLeave: 'leave',
@@ -57,12 +62,12 @@ interface TotemConfchg extends Told {
   readonly members: Iterable<NodeId>
 }
 
-/** They come by the thousand. */
+/** The constructor is prepared once, because every multicast needs it. */
 const mcast = maker<Rec & Named & Readonly<Record<string, string | number>>>('kind', 'client', 'body', 'size')
 
 export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
   let answer: string | undefined
-  /** The group that was spoken of last. */
+  /** Caches the JSON name of the group of the last delivery. */
   let named = { group: '', json: '""' }
 
   function ask(client: number, request: GroupRequest): Json {
@@ -94,7 +99,7 @@ export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
     for (const client of (signal as unknown as Told).clients) tell(client, line)
   }
 
-  /** As `JSON.stringify` would have it: of numbers and base64 nothing is to be escaped, and groups seldom change. */
+  /** Builds the same text as `JSON.stringify`, but faster: numbers and base64 need no escaping, and the group seldom changes. */
   function deliverLine({ group, node, pid, parts }: DeliveryParts): string {
     if (group !== named.group) named = { group, json: JSON.stringify(nameOf(group)) }
     const body = Buffer.from([...parts].join(''), 'latin1').toString('base64')

@@ -1,7 +1,7 @@
-/** What a machine says to one request: a name of cs_error_t without its prefix; or why none answered. */
+/** A machine's answer to one request: a name of cs_error_t without its prefix, or the reason why no machine answered. */
 export type Said = { readonly result: string } | { readonly error: string }
 
-/** Hands a machine one message after the other, up to the first that it does not take: `taken` counts those before it. */
+/** Submits messages in order until one is refused. `taken` counts the accepted ones. */
 export function handed(bodies: readonly string[], give: (body: string) => Said): Said & { readonly taken: number } {
   let taken = 0
   for (const body of bodies) {

@@ -1,13 +1,12 @@
 import type { Named } from '../../core/machine.ts'
 import type { NodeStep } from '../../core/stack.ts'
 
-/** Whoever wants to hear some of what the machines of a node say, to each other or to the outside. */
+/** A subscriber to the signals that a node's machines emit, to each other or to the outside. */
 export interface Listener {
-  /** What hears signals of this kind; `undefined` when nothing does. Asked once for each kind. */
+  /** Returns the handler for signals of this kind, if there is one. It is called once for each kind. */
   readonly hears: (kind: string) => ((signal: Named) => void) | undefined
 }
 
-/** Several as one. */
 export function together(listeners: readonly Listener[]): Listener {
   return {
     hears: kind => {
@@ -20,7 +19,7 @@ export function together(listeners: readonly Listener[]): Listener {
   }
 }
 
-/** Tells all signals of a step, in their order, to those who hear them: a busy ring says a hundred thousand a second. */
+/** Passes the signals of a step to their handlers, in order. This is a hot path: a busy ring emits 100,000 signals a second. */
 export function listening(listeners: readonly Listener[]): (step: NodeStep) => void {
   const known = new Map<string, readonly ((signal: Named) => void)[]>()
 

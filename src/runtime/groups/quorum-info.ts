@@ -4,7 +4,7 @@ import { type Node, type NodeState, nodeStep } from '../../core/stack.ts'
 import { rec, type SortedSet } from '../../core/value.ts'
 import { ringName } from '../ring/ring-name.ts'
 
-/** What corosync-quorumtool(8) shows of a node, under names of our own. */
+/** The information that corosync-quorumtool(8) shows for a node. */
 export interface QuorumStatus {
   readonly node: NodeId
   readonly provider: 'corosync_votequorum'
@@ -17,11 +17,11 @@ export interface QuorumStatus {
   readonly highestExpected: number
   readonly totalVotes: number
   readonly quorum: number
-  /** In the words and the order of quorumtool. */
+  /** The flags, named and ordered as in corosync-quorumtool. */
   readonly flags: readonly string[]
-  /** Ascending. */
+  /** Sorted by node id. */
   readonly members: readonly QuorumMember[]
-  /** When a member has one registered. `votes` count only where a node casts them. */
+  /** Present if a member has registered a quorum device. Its `votes` count only on nodes that cast them. */
   readonly device?: { readonly name: string; readonly votes: number }
 }
 
@@ -31,9 +31,9 @@ export const satelliteProvider = 'muster_satellite'
 export interface QuorumMember {
   readonly node: NodeId
   readonly name: string
-  /** Absent while the member has not said yet what it brings. */
+  /** Absent until the member has announced its votes. */
   readonly votes?: number
-  /** What the member says of its own connection to the device; absent when it has none registered. */
+  /** The state that the member reports for its quorum device. Absent if it has registered none. */
   readonly device?: { readonly alive: boolean; readonly castsVote: boolean; readonly masterWins: boolean }
 }
 
@@ -56,7 +56,7 @@ export interface QuorumInfo {
   readonly deviceVotes: number
 }
 
-/** votequorum_getinfo(3), asked of a state: of a node, or of the node itself. `undefined`: nobody knows such a node. */
+/** votequorum_getinfo(3) for the node `about`, by default this one. Returns `undefined` for an unknown node. */
 export function quorumInfo(node: Node, state: NodeState, about: NodeId | null = null): QuorumInfo | undefined {
   return answersTo(node, state, rec({ kind: 'GetInfo', about })).find(signal => signal.kind === 'Info') as
     | QuorumInfo
@@ -65,10 +65,7 @@ export function quorumInfo(node: Node, state: NodeState, about: NodeId | null = 
 
 export type QuorumReport = Pick<QuorumReported, 'verdict'> & Pick<VotesReported, 'votes' | 'nodes' | 'undecided'>
 
-/**
- * Quorum together with the ring on which it was decided: the source for whatever shows both. `undefined` when no machine of the
- * stack counts votes.
- */
+/** Returns quorum together with the ring on which it was decided, or `undefined` if no machine of the stack counts votes. */
 export function quorumReport(node: Node, state: NodeState): QuorumReport | undefined {
   const answers = answersTo(node, state, rec({ kind: 'GetQuorum' }))
   return answers.length > 0 ? Object.assign({}, ...answers) : undefined
@@ -123,7 +120,7 @@ function memberOf(node: NodeId, name: string, info: QuorumInfo | undefined): Quo
   return { node, name, votes, device }
 }
 
-/** In the words and the order of quorumtool. */
+/** The flags, named and ordered as in corosync-quorumtool. */
 export function flagsOf(info: QuorumInfo): string[] {
   const words: readonly (readonly [word: string, on: boolean])[] = [
     ['2Node', info.twoNode],

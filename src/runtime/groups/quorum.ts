@@ -8,38 +8,35 @@ import type { Listener } from './listeners.ts'
 import type { QuorumStatus, ShownRing } from './quorum-info.ts'
 import { refusalOf } from './refusal.ts'
 
-/**
- * Votequorum's users on this node, operators and the daemon of a quorum device: between connections and the signals of
- * `spec/votequorum.mu`. It decides nothing.
- */
+/** Connects this node's clients of votequorum, which are operators and the daemon of a quorum device, to `spec/votequorum.mu`. */
 export interface Quorum extends Listener {
   readonly ask: (client: number, request: QuorumRequest) => Json | Promise<Json>
-  /** The signal's answer, as the machine gives it within the step. */
+  /** Sends a signal, and returns the answer that the machine gives in the same step. */
   readonly command: (signal: Named) => QuorumAnswer
-  /** A promise when the registration has to come back from the ring. */
+  /** Registers a quorum device. Returns a promise if the registration must first be delivered by the ring. */
   readonly register: (name: string) => QuorumAnswer | Promise<QuorumAnswer>
-  /** The client's connection is gone. */
+  /** Called when the client disconnects. */
   readonly gone: (client: number) => void
-  /** Of a step, all but its signals. */
+  /** Observes a step. Its signals arrive through `Listener`. */
   readonly observe: (step: NodeStep) => void
 }
 
 /** `result`: a name of cs_error_t, without its prefix. `reason`: why the machine refused, in the words of the spec. */
 export type QuorumAnswer =
   | { readonly result: string; readonly reason?: string }
-  /** Nobody answered. */
+  /** No machine answered. */
   | { readonly error: string }
 
 export interface QuorumPorts {
   readonly node: Node
   readonly clock: Clock
-  /** Gives the node a signal; it is observed before this returns. `false` when nobody hears it. */
+  /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
   readonly hear: (signal: Named) => boolean
-  /** One line for a client, without its newline. */
+  /** Sends a client one line, given without its newline. */
   readonly tell: (client: number, line: string) => void
-  /** How the node is now; `undefined` when it counts no votes. */
+  /** Returns the current status, or `undefined` if the node counts no votes. */
   readonly status: (shown: ShownRing) => QuorumStatus | undefined
-  /** Why the votes of nodes must stay as they are, if they must. */
+  /** If set, requests to change a node's votes are refused with this reason. */
   readonly fixedVotes?: string | undefined
 }
 
@@ -53,19 +50,19 @@ const noVotequorum = { error: 'this node does not run votequorum' }
 export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedVotes }: QuorumPorts): Quorum {
   const { self, stack } = node
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
-  /** What the step that is under way has said to whoever asked. */
+  /** Collects the answer while a request's step runs. */
   let heard: { answer?: Answered; reason?: string } | undefined
   let stepped = false
-  /** Who asked for a device, until the registration comes back from the ring; there is one at a time. */
+  /** Resolves the pending device registration when the ring delivers it. At most one is pending. */
   let registering: ((answer: QuorumAnswer) => void) | undefined
   const watching = new Map<number, string>()
   let seen: unknown
   let due = false
-  /** A device on the control socket learns only from `quorum` and `watch` which ring to poll on, and the verdict waits for it. */
+  /** A device on the control socket is shown the newest ring, because it must poll on that ring before quorum is decided. */
   let ownDevice = false
   const status = () => statusOf(ownDevice ? 'newest' : 'decided')
 
-  /** What the machine says to a signal in the step that takes it; `undefined` when it says nothing. */
+  /** Returns the machine's answer to a signal, or `undefined` if it gives none in that step. */
   function give(signal: Named): QuorumAnswer | undefined {
     const given: { answer?: Answered; reason?: string } = {}
     heard = given
@@ -94,7 +91,7 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
     return now as unknown as Json
   }
 
-  /** Steps come thick; watchers are told what they come to. */
+  /** Sends watchers the status if it has changed. The changes of many steps are coalesced. */
   function look(): void {
     due = false
     if (watching.size === 0) return
@@ -123,7 +120,7 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
     }
   }
 
-  /** What is said to no answer is done: nothing refuses it. */
+  /** A signal without an answer has succeeded. */
   function command(signal: Named): QuorumAnswer {
     if (fixedVotes !== undefined && signal.kind === 'SetNodeVotes')
       return { result: 'NotSupported', reason: fixedVotes }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import { ringOfLineage } from '../ring/ring-name.ts'
 
-/** Values of `spec/types.mu`, as far as they are told to people and programs. */
+/** These types mirror the fields of `spec/types.mu` that are shown to users and clients. */
 export interface Stamp {
   readonly ring: { readonly rep: NodeId; readonly seq: number }
   readonly round: number
@@ -17,7 +17,7 @@ export interface View {
   readonly left: Iterable<NodeId>
 }
 
-/** What a process hears of membership (`Event` of `spec/view-filter.mu`). */
+/** A membership event for a process (`Event` of `spec/view-filter.mu`). */
 export type ViewEvent =
   | { readonly kind: 'Nodes'; readonly members: Iterable<NodeId> }
   | { readonly kind: 'QuorumIs'; readonly quorate: boolean }
@@ -34,7 +34,7 @@ export const reasons: Readonly<Record<string, string>> = {
   Nobody: 'nobody',
 }
 
-/** Why a process with state had to go (`Cause`). */
+/** Why a process with state was evicted (`Cause`). */
 export const causes: Readonly<Record<string, string>> = {
   WasBehind: 'behind',
   WasNotSteady: 'not-steady',
@@ -46,7 +46,7 @@ export function viewName({ lineage, generation }: ViewId): { readonly lineage: s
   return { lineage: `${ringOfLineage(lineage.ring)}/${lineage.round}`, generation }
 }
 
-/** For the log; of what the ring and quorum say anyway, and of a group in which nobody is, nothing. */
+/** Formats an event for the log. Events that the ring and quorum already log, and those of an empty group, give `undefined`. */
 export function sayViewEvent(event: ViewEvent): string | undefined {
   switch (event.kind) {
     case 'Installs':

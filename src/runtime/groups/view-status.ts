@@ -3,19 +3,19 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import { bytesOfLatin1 } from '../../formats/totem/payload.ts'
 import { reasons, type View, type ViewId, viewName } from './view-names.ts'
 
-/** How the group with views of a node is. */
+/** The status of a node's group with views. */
 export interface ViewStatus {
   readonly group: string
-  /** `stable`: a view is open. `blocked`: none is, for the reason. The others pass. */
+  /** In `stable` a view is open. In `blocked` none is, because of `reason`. The other phases are transient. */
   readonly phase: 'waiting' | 'exchanging' | 'installing' | 'stable' | 'blocked'
   readonly reason?: string
-  /** Of the process on this node: `left` when there is none; who is active has state, and is dirty. */
+  /** The standing of this node's process: `left` if there is none. An `active` process has state, and is dirty. */
   readonly standing: 'clean' | 'active' | 'evicted' | 'left'
   /** The last view that the process was in, open or not. */
   readonly view?: { readonly lineage: string; readonly generation: number; readonly members: readonly NodeId[] }
-  /** What each node has said of its process, while no view is open. */
+  /** Each node's report about its process, while no view is open. */
   readonly reports: readonly ViewReport[]
-  /** Who has not said anything yet in an exchange. */
+  /** The nodes that have not yet reported in the current exchange. */
   readonly waitsFor: readonly NodeId[]
 }
 

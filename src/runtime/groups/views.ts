@@ -11,21 +11,21 @@ import type { Listener } from './listeners.ts'
 import { refusalOf } from './refusal.ts'
 import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
 
-/** The process of the group with views on this node: between connections and the signals of `spec/views.mu`. It decides nothing. */
+/** Connects this node's process in the group with views to `spec/views.mu`. */
 export interface Views extends Listener {
-  /** What becomes of a request of the client with this number; what it causes is told to whom it concerns. */
+  /** Answers a client's request. The events that it causes are sent to the affected client. */
   readonly ask: (client: number, request: ViewRequest) => Json
-  /** The client's connection is gone. */
+  /** Called when the client disconnects. */
   readonly gone: (client: number) => void
-  /** Of a step, all but its signals. */
+  /** Observes a step. Its signals arrive through `Listener`. */
   readonly observe: (step: NodeStep) => void
 }
 
 export interface ViewPorts {
   readonly node: Node
-  /** Gives the node a signal; it is observed before this returns. `false` when nobody hears it. */
+  /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
   readonly hear: (signal: Named) => boolean
-  /** One line for a client, without its newline. */
+  /** Sends a client one line, given without its newline. */
   readonly tell: (client: number, line: string) => void
 }
 
@@ -34,7 +34,7 @@ interface Position {
   readonly position: number
 }
 
-/** What a step says of a request. */
+/** The outcome of a request, collected while its step runs. */
 interface Heard {
   answer?: string
   refusal?: string
@@ -52,7 +52,7 @@ export function createViews({ node, hear, tell }: ViewPorts): Views {
     return taken ? given : undefined
   }
 
-  /** Whether the part with this node may be named is the filter's to say. */
+  /** Names the partition with this node as the one that continues. `ViewFilter` decides whether that is allowed. */
   function name(winner: NodeId): Json {
     const given = give(rec({ kind: 'Name', winner }))
     if (!given) return noViews
@@ -91,7 +91,7 @@ export function createViews({ node, hear, tell }: ViewPorts): Views {
   }
 }
 
-/** What the process is told. */
+/** The signals that are forwarded to the process. */
 const events = new Set(['ViewEvent', 'ViewDeliver', 'ViewDropped', 'ViewLeft'])
 
 const noViews = { error: 'this node has no groups with views' }

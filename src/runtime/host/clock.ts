@@ -1,12 +1,12 @@
 import { after } from './timer.ts'
 
-/** Time as one process sees it. Services use no other, so that they run in simulated time as well. */
+/** The clock of one process. Services use no other clock, so they also run in simulated time. */
 export interface Clock {
   /** Milliseconds on the monotonic clock, which the processes of a machine share. */
   readonly now: () => number
   /** Milliseconds since 1970. It may step in either direction. */
   readonly wall: () => number
-  /** Calls `fire` once, `ms` from now or later; returns what cancels that. */
+  /** Calls `fire` once, no earlier than `ms` from now. Returns a function that cancels the timer. */
   readonly after: (ms: number, fire: () => void) => () => void
   /** Calls `run` once the current event has been handled. */
   readonly soon: (run: () => void) => void
@@ -22,7 +22,7 @@ export const realClock: Clock = {
   soon: run => void setImmediate(run),
 }
 
-/** Fires every `ms`; returns what cancels that. */
+/** Calls `fire` every `ms`. Returns a function that cancels the timer. */
 export function every(clock: Clock, ms: number, fire: () => void): () => void {
   let cancel = clock.after(ms, function tick(): void {
     cancel = clock.after(ms, tick)
@@ -31,7 +31,7 @@ export function every(clock: Clock, ms: number, fire: () => void): () => void {
   return () => cancel()
 }
 
-/** What `event` resolves with, or `undefined` after `ms`. */
+/** Resolves with the result of `event`, or with `undefined` after `ms`. */
 export function atMost<T>(clock: Clock, ms: number, event: Promise<T>): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
     const cancel = clock.after(ms, () => resolve(undefined))

@@ -2,16 +2,16 @@ import { closeSync, constants, fsyncSync, openSync, renameSync, statSync, writeF
 import path from 'node:path'
 import { createFile, makeTrustedFolder, openTrusted, readTrustedFile } from '../../os/trust.ts'
 
-/** The file system calls behind durable state. Each throws when the system refuses. */
+/** The file system calls that durable state needs. Each throws if it fails. */
 export interface Files {
   /** Throws if another user could change the folder. */
   readonly makeFolder: (folder: string) => void
-  /** In bytes; `undefined` when there is no such file. */
+  /** Returns the size in bytes, or `undefined` if the file does not exist. */
   readonly size: (file: string) => number | undefined
   readonly read: (file: string) => string
   /** Creates or replaces with mode 0600, writes, and calls fsync. */
   readonly write: (file: string, text: string) => void
-  /** Writes behind what a file has, and calls fsync. Without it, a large state is written whole each time. */
+  /** Appends and calls fsync. Without this function, every save writes a large state in full. */
   readonly append?: (file: string, text: string) => void
   /** Survives a power loss only after `syncFolder`. */
   readonly rename: (from: string, to: string) => void
@@ -29,7 +29,7 @@ export const realFiles: Files = {
   syncFolder: folder => closing(openSync(folder, 'r'), fsyncSync),
 }
 
-/** A crash at any instant leaves the old file or the new one. */
+/** Replaces a file atomically: a crash at any instant leaves the old file or the new one. */
 export function replaceFile(files: Files, file: string, text: string): void {
   files.write(`${file}.new`, text)
   files.rename(`${file}.new`, file)
@@ -38,7 +38,7 @@ export function replaceFile(files: Files, file: string, text: string): void {
 
 function writeSynced(handle: number, text: string): void {
   closing(handle, () => {
-    // In whole: a disk that fills up takes a part first.
+    // Unlike `writeSync`, this continues after a short write, so a full disk causes an error.
     writeFileSync(handle, text)
     fsyncSync(handle)
   })

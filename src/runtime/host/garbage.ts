@@ -1,9 +1,9 @@
-// V8 trades memory for speed when it allocates much. The cluster's own work is worth that, and a flood of clients is not.
+// Limits heap growth. V8 trades memory for speed when it allocates much, which suits the cluster's work but not a flood of clients.
 
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
-/** By what factor the young generation grows, and by how many percent garbage may exceed the live heap. V8's own are 2 and 300. */
+/** `factor`: the growth of the young generation. `percent`: how far garbage may exceed the live heap. V8's defaults are 2 and 300. */
 const policies = { usual: { factor: 2, percent: 50 }, frugal: { factor: 1, percent: 10 } } as const
 const collectAfter = 4 * 2 ** 20
 const flood = { requests: 50, ms: 1000 } as const

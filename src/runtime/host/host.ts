@@ -1,3 +1,8 @@
+/*
+ * The host runs the stack of one node: it feeds inputs to the generated reducers, stores durable state, writes the trace and
+ * performs the effects. All I/O goes through `ports.ts`. `store.ts` and `journal.ts` hold the state, `trace-file.ts` the trace.
+ */
+
 import { Breach, type Effect, type Named, type NodeId, type Remaining } from '../../core/machine.ts'
 import {
   initialState,
@@ -14,52 +19,50 @@ import type { OutsideInput } from '../../trace/events.ts'
 import { type Recorder, recorder } from '../../trace/record.ts'
 import type { Ports } from './ports.ts'
 
-/** One life of a node: from its start to its stop, crash or breach. */
+/** One incarnation of a node, from its start until it stops, crashes or halts. */
 export interface Host {
   readonly node: Node
-  /** After the last step; before `start`, the initial state. */
+  /** The state after the last step, or the initial state before `start`. */
   readonly state: () => NodeState
-  /** For observers: when the current step read its timers, if it did; else now. A slow disk must not prolong a lease. */
+  /** The time at which the current step first read a timer, or else the present time. A slow disk must not prolong a lease. */
   readonly stepTime: () => number
-  /** The first step; what it causes happens before this returns. */
+  /** Runs the first step, and performs its effects before returning. */
   readonly start: () => void
-  /** One message from the network. A message that no machine of the stack takes is dropped: `false`. */
+  /** Processes a message from the network. Returns `false`, and drops the message, if no machine receives its kind. */
   readonly deliver: (from: NodeId, message: Named) => boolean
-  /** A signal from outside: an operator, an API. `false` when nobody hears it. */
+  /** Processes an external signal, such as an operator's command. Returns `false` if no machine handles its kind. */
   readonly hear: (signal: Named) => boolean
   /** Milliseconds until a timer of the machine at this index fires, if it is armed. For reports. */
   readonly left: (machine: number, timer: Named) => number | undefined
-  /** Fires a timer before its time; `false` when it is not armed. */
+  /** Fires a timer early. Returns `false` if it is not armed. */
   readonly fire: (machine: string, timer: Named) => boolean
-  /** Other values for these fields of a machine's configuration, from the next step on. The machine must not refuse them. */
+  /** Changes fields of a machine's configuration from the next step on. Throws if the machine refuses the values. */
   readonly configure: (machine: string, fields: Readonly<Record<string, Value>>) => void
   /**
-   * This signal hands a message to machines that may take long with it. What a step has sent before its first such signal leaves
-   * at once, so that peers work at the same time, as if those machines were another process. Not if a durable field has changed
-   * by then, nor with a trace, which has whole steps.
+   * Names a signal whose handlers may be slow. Messages that a step sends before its first such signal leave at once, so that peers
+   * work in parallel. They still wait if a durable field has changed by then, or if there is a trace, which records whole steps.
    */
   readonly sendBefore: (signal: string) => void
-  /** No further step. With `orderly`, the trace says that this was meant. */
+  /** Stops taking steps. With `orderly`, the trace records a clean stop. */
   readonly stop: (orderly: boolean) => void
-  /** Why the node halted of itself: a spec's own run-time error, or a disk that does not keep what it is given. */
+  /** The error that halted the node, such as a runtime error in the spec or a disk failure. */
   readonly halted: () => Error | undefined
 }
 
 export interface Life {
-  /** How often the node was started before. */
+  /** The number of earlier starts of the node. */
   readonly incarnation: number
-  /** The durable state of the life before. */
+  /** The durable state that the previous incarnation stored. */
   readonly kept?: NodeState
-  /** The trace says what changed in each step, too. */
+  /** Whether the trace also records the state changes of each step. */
   readonly changes: boolean
   readonly model?: string
   readonly onHalt: (why: Error) => void
 }
 
 /**
- * The one loop: take an input, run the node step, record it, save what is durable if that changed, then perform the
- * effects in their order. A crash between any two of these loses nothing that anybody else was told. It decides
- * nothing but when a ranged timer fires.
+ * Creates the step loop: take an input, run the node step, record it, save the durable state if it changed, then perform the effects
+ * in order. So a crash never loses state on which a sent message depends. The host's only choice is when a ranged timer fires.
  */
 export function createHost(node: Node, ports: Ports, life: Life): Host {
   const awaits = whyAwaits(node.stack)
@@ -77,11 +80,11 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   let asked: Remaining[] = []
   let readAt: number | undefined
   let before: { readonly signal: string; readonly look: typeof sendEarly } | undefined
-  /** How many effects of this step `sendEarly` has been through; -1 until it is called. */
+  /** The number of this step's effects that `sendEarly` has processed, or -1 until it is called. */
   let early = -1
   const sameDurable = comparingDurable(node)
 
-  /** Inputs that arrive during a step (from a port that calls back all the same) wait for its end. */
+  /** An input that arrives during a step, from a port that calls back synchronously, waits until the step ends. */
   function take(input: OutsideInput): void {
     if (!running) return
     waiting.push(input)
@@ -107,7 +110,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
       for (const { machine: by, effect } of made.effects)
         if (at++ >= early || effect.kind !== 'send') perform(by, effect)
     } catch (error) {
-      // A machine breaches, a disk fails: either way this node must not say another word.
+      // After a runtime error in the spec or a disk failure, the node must not send anything more.
       halt(error instanceof Error ? error : new Error(String(error)))
       if (!(error instanceof Breach) && !(error instanceof PortError)) throw error
     } finally {
@@ -122,7 +125,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
     for (const { machine, effect } of step.effects.slice(0, early)) if (effect.kind === 'send') perform(machine, effect)
   }
 
-  /** What the machines asked of the clock is written down with the input, since a replay has none. */
+  /** Adds the step's timer readings to the recorded input, because a replay has no clock. */
   function timed(outside: OutsideInput): OutsideInput {
     const { input } = outside
     return asked.length === 0 || input.kind === 'start' ? outside : { ...outside, input: { ...input, left: asked } }
@@ -142,7 +145,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
     record?.(outside.input.kind === 'start' ? trace.start(now, made, life.kept) : trace.step(now, outside, made))
   }
 
-  /** A line that is of no step. */
+  /** Writes a trace line that belongs to no step. */
   function note(line: string): void {
     try {
       record?.(line)
@@ -165,7 +168,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
         else for (const to of effect.to) ports.send(to, effect.message)
         return
       case 'emit':
-        return // whoever wants to know has observed it
+        return // observers have already received it
       case 'arm':
         arm(machine, effect.timer, effect.least, effect.most)
         return
@@ -185,10 +188,10 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
     const running: Running = {
       due: now + ms,
       stop: ports.after(Math.max(0, ms), () => {
-        // It may have been stopped, or armed anew, while its firing was on its way here.
+        // The timer may have been cancelled or rearmed while this callback was queued.
         if (timers.get(name) !== running) return
         timers.delete(name)
-        // The machine may have let go of it at the end of a phase, without a word: what is armed is in its state.
+        // Leaving a phase can disarm a timer without a `cancel` effect, so the machine's state decides whether it is armed.
         if (state[machine]?.armed.has(timer)) take({ machine, input: { kind: 'timer', timer } })
       }),
     }
@@ -265,12 +268,12 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
 }
 
 interface Running {
-  /** As `now` has it. */
+  /** The deadline on the clock of `Ports.now`. */
   readonly due: number
   readonly stop: () => void
 }
 
-/** A port that cannot do what it promised: the node halts as at a breach. */
+/** Thrown when a port fails. The node halts, as it does at a runtime error in the spec. */
 export class PortError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options)
@@ -278,7 +281,7 @@ export class PortError extends Error {
   }
 }
 
-/** Whether two states of this node are the same on disk. */
+/** Returns a function that compares the durable fields of two states of this node. */
 function comparingDurable(node: Node): (before: NodeState, after: NodeState) => boolean {
   const durable = node.stack.machines.flatMap((machine, i) => {
     const names = machine.state.filter(field => field.durable).map(field => field.name)
@@ -288,7 +291,7 @@ function comparingDurable(node: Node): (before: NodeState, after: NodeState) => 
   return (one, other) => {
     const [before, after] = [one, other] as unknown as [States, States]
     for (const { machine, names } of durable) {
-      // Most machines have done nothing in a step, and of the others most fields are the very same.
+      // Most machines take no part in a step, so their state objects are identical.
       if (before[machine] === after[machine]) continue
       for (const name of names) if (!same(before[machine]?.[name], after[machine]?.[name])) return false
     }

@@ -7,11 +7,11 @@ import type { Json } from '../../trace/values.ts'
 import { type Files, replaceFile } from './files.ts'
 
 /*
- * A large durable state, as lines of JSON: the whole state, then the difference of each save from the one before. A `Seal` says how
- * much of the file counts, so what a crash left behind that is ignored, and whatever is missing of it is damage.
+ * A journal stores a large durable state as lines of JSON: a snapshot, then one delta for each save. The state file holds a
+ * `CommitRecord` with the committed length. Text that a crash left beyond that length is ignored; a shorter journal is damaged.
  */
 
-/** Of the file `NAME.SLOT`. `length` is in UTF-16 units. */
+/** Describes the committed prefix of the file `NAME.SLOT`. `length` is in UTF-16 code units. */
 export interface Seal {
   readonly slot: 'a' | 'b'
   readonly length: number
@@ -20,13 +20,13 @@ export interface Seal {
 
 export interface Journal {
   readonly seal: () => Seal
-  /** `false` when the differences have outgrown the whole: it is time for a new journal. */
+  /** Appends a delta. Returns `false` if the deltas would outgrow the snapshot, or appending is unsupported: begin a new journal. */
   readonly add: (state: NodeState) => boolean
 }
 
 export const journalFile = (file: string, slot: Seal['slot']): string => `${file}.${slot}`
 
-/** `whole` is the JSON of `state`. The slot is the one that the seal on disk does not name. */
+/** `snapshot` is the JSON of `state`. `slot` must differ from the slot in the commit record on disk. */
 export function beginJournal(
   { files, file, stack }: { readonly files: Files; readonly file: string; readonly stack: Stack },
   slot: Seal['slot'],
@@ -36,7 +36,7 @@ export function beginJournal(
   const hash: Hash = createHash('sha256').update(`${whole}\n`)
   const first = whole.length + 1
   let [length, last] = [first, state]
-  // A power loss must not bring back a seal of this slot.
+  // A power loss must not restore an older commit record that names this slot.
   files.syncFolder(path.dirname(file))
   replaceFile(files, name, `${whole}\n`)
   return {
@@ -54,7 +54,7 @@ export function beginJournal(
   }
 }
 
-/** The last state as JSON; `undefined` if the text is not what was sealed. */
+/** Applies the deltas to the snapshot. Returns `undefined` if the text does not match the committed checksum. */
 export function replayed(text: string, { length, sha256 }: Seal): Json | undefined {
   const sealed = text.slice(0, length)
   if (createHash('sha256').update(sealed).digest('hex') !== sha256) return undefined

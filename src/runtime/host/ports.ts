@@ -1,29 +1,29 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { NodeState, NodeStep } from '../../core/stack.ts'
 
-/** All that a host asks of the world; the real one (`udp.ts`, `store.ts` …) and the simulated one (`sim.ts`) give it. */
+/** The host's interface to its environment. Real nodes and the simulator each implement it. */
 export interface Ports {
-  /** Milliseconds on a clock that never goes back. */
+  /** Milliseconds on a monotonic clock. */
   readonly now: () => number
   /** The time for the trace, where `now` drifts and is not comparable between nodes. */
   readonly traceTime?: () => number
   /**
-   * Sends a message to one node, perhaps this one. May lose it; never calls back into the host before it returns, and
-   * hands a node its own messages in the order in which it sent them.
+   * Sends a message to one node, possibly this one. The message may be lost. The function never calls the host synchronously, and
+   * delivers a node's messages to itself in FIFO order.
    */
   readonly send: (to: NodeId, message: Named) => void
-  /** The same to several nodes, where that costs less than to one after the other. */
+  /** Sends to several nodes, for transports on which that is cheaper than separate sends. */
   readonly multicast?: (to: readonly NodeId[], message: Named) => void
-  /** Calls `fire` once, `ms` from now or a little later, never before it returns; gives what stops that. */
+  /** Calls `fire` once, asynchronously, no earlier than `ms` from now. Returns a function that cancels the timer. */
   readonly after: (ms: number, fire: () => void) => () => void
-  /** Which of the durations that a ranged timer may take. */
+  /** Chooses the duration of a ranged timer. */
   readonly choose: (least: number, most: number) => number
-  /** On disk, or thrown, when it returns. */
+  /** Writes the durable state to disk before returning, or throws. */
   readonly save: (kept: NodeState) => void
-  /** One line of the trace, without its newline; absent when there is none, and then none is made. */
+  /** Writes one trace line, given without its newline. If this is undefined, no trace lines are built. */
   readonly record: ((line: string) => void) | undefined
-  /** Between two lines: if the trace is full, begins another file with this header. */
+  /** Called between two lines. If the trace file is full, begins a new one with this header. */
   readonly rotate?: ((header: () => string) => void) | undefined
-  /** What a step did, once it is saved and before its effects leave: for logs and status. */
+  /** Reports a step to logs and services, after its state is saved and before its effects are performed. */
   readonly observe: (step: NodeStep) => void
 }

@@ -1,11 +1,11 @@
-/** Milliseconds of work for satellites and clients between two looks at the ring's sockets and timers. */
+/** The length of a time slice, in milliseconds. Work for satellites and clients then yields to the ring's sockets and timers. */
 const slice = 2
-/** Of so many slices, one serves the other queue first, so that adoptions do not starve established connections. */
+/** One in this many slices serves `traffic` first, so that adoptions do not starve established connections. */
 const fairness = 8
 
 type Task = () => void
 
-/** Who has no parent goes before who has one. Meanwhile messages for the others add up, and then cost one write each. */
+/** Satellites without a parent are served first. Meanwhile messages for the others accumulate, and are then written in batches. */
 export type Urgency = 'adoption' | 'traffic'
 
 class Queue {
@@ -28,15 +28,15 @@ class Queue {
   }
 }
 
-/** For the whole process, since it has one event loop. */
+/** The queues are global, because the process has one event loop. */
 const queues: Readonly<Record<Urgency, Queue>> = { adoption: new Queue(), traffic: new Queue() }
 let scheduled = false
 let slices = 0
 let deadline = 0
-/** For work that is done at once, in this turn of the event loop. */
+/** The deadline for work that runs immediately, in this turn of the event loop. */
 let turnDeadline: number | undefined
 
-/** Runs the task after those of its urgency, and lets the event loop turn in between: 1,000 of them must not hold up the token. */
+/** Queues a task behind others of its urgency. The event loop runs between slices, so that many tasks do not delay the token. */
 export function inSlice(task: Task, urgency: Urgency = 'traffic'): void {
   queues[urgency].add(task)
   if (scheduled) return
@@ -62,7 +62,7 @@ export function nextSlice(): Promise<void> {
   return new Promise(resolve =>
     inSlice(() => {
       resolve()
-      // The continuation runs after the slice, where the clock does not see it.
+      // The continuation runs after the slice, so an estimate of its cost is charged now.
       deadline -= slice / 8
     }, 'adoption'),
   )

@@ -1,11 +1,11 @@
 import type { Clock } from './clock.ts'
 
-/** For what others can cause as often as they like. `topic` is one of a fixed few. */
+/** Logs a rate-limited warning about an event that peers can cause at will. `topic` must come from a small fixed set. */
 export type Warn = (topic: string, text: string) => void
 
 const periodMs = 3_600_000
 
-/** Logs the first, second, fourth, eighth … warning of a topic in an hour. They quote peers, so each is one short line. */
+/** Logs the 1st, 2nd, 4th, 8th … warning of each topic in an hour. Warnings quote peers, so each is cut to one short line. */
 export function sparing(log: (text: string) => void, { now }: Pick<Clock, 'now'>): Warn {
   const counts = new Map<string, number>()
   let since = now()

@@ -8,11 +8,11 @@ import { type Files, realFiles, replaceFile } from './files.ts'
 import { PortError } from './host.ts'
 import { beginJournal, type Journal, journalFile, replayed, type Seal } from './journal.ts'
 
-/** What a node finds on its disk. */
+/** The stored data that a node finds when it starts. */
 export interface Kept {
-  /** How often the node was started before. */
+  /** The number of earlier starts of the node. */
   readonly incarnation: number
-  /** Absent in its first life, and when the life before ended before it had anything to keep. */
+  /** Absent at the first start, and if no earlier incarnation saved a state. */
   readonly state?: NodeState
 }
 
@@ -20,17 +20,17 @@ export interface Kept {
 export interface Store {
   readonly file: string
   readonly kept: Kept
-  /** On disk under its final name when this returns, or the old state still is and this throws a `PortError`. */
+  /** Saves the state atomically and durably before returning, or throws a `PortError`. */
   readonly save: (state: NodeState) => void
 }
 
 const largestFile = 16 * 2 ** 20
-/** Room for the largest CIB, its history, and some losers of conflicts. */
+/** This is enough for the largest CIB, its history, and some CIBs that lost a conflict. */
 const largestState = 160 * 2 ** 20
-/** A larger state goes into a journal, so that a change writes only itself. */
+/** A larger state is stored in a journal, so that a save writes only the change. */
 const largestPlain = 64 * 2 ** 10
 
-/** The state that a file holds is not usable. Starting without it could break what earlier lives promised. */
+/** The stored state is unusable. Starting without it could violate guarantees that earlier incarnations gave. */
 export class StoreError extends Error {
   constructor(file: string, why: string) {
     super(`${file}: ${why}`)
@@ -38,17 +38,17 @@ export class StoreError extends Error {
   }
 }
 
-/** The file is whole, but its state is not of the types that the spec has now. */
+/** The file is intact, but its state does not match the types of the current spec. */
 export class MisfitError extends StoreError {
   constructor(file: string, why: string) {
     super(file, `was stored by another spec: ${why}`)
   }
 }
 
-/** Durable fields by machine, as a file has them. */
+/** Durable fields by machine, as stored in JSON. */
 export type Stored = Readonly<Record<string, Readonly<Record<string, Json>>>>
 
-/** What to start with instead of what is stored, or why not at all. */
+/** Converts the stored state before it is decoded, or returns the reason for refusing it. */
 type Adapt = (stored: Stored) => Stored | string
 
 export interface StoreOptions {
@@ -59,8 +59,8 @@ export interface StoreOptions {
 }
 
 /**
- * Opens a node's store and counts this start in it. A missing file is a first start; a damaged one is never that in silence,
- * since a node that forgets its ring sequence may reuse a ring id.
+ * Opens a node's store, and counts this start in it. A missing file means a first start. A damaged file is never silently treated as
+ * one, because a node that forgets its ring sequence may reuse a ring id.
  */
 export function openStore(folder: string, stack: Stack, self: NodeId, options: StoreOptions = {}): Store {
   const { files = realFiles } = options
@@ -73,7 +73,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   const kept = load(file, stack, self, options)
   const head = { node: self, lives: kept.incarnation + 1 }
   let journal: Journal | undefined
-  /** The last save is known to have left a file that names no journal. */
+  /** Whether the last save is known to have left a state file without a journal. */
   let plain = false
 
   function writeWhole(state: NodeState | undefined): void {
@@ -111,7 +111,7 @@ interface Content {
   readonly journal?: Seal
 }
 
-/** One line of JSON for people to read, and over exactly these bytes a checksum, for the disk's mistakes. */
+/** Formats the state file: one line of JSON, and a line with its SHA-256 to detect corruption. */
 function sealed(content: Content): string {
   const line = JSON.stringify({ muster: 'kept', version: content.journal ? 2 : 1, ...content })
   return `${line}\n${createHash('sha256').update(line).digest('hex')}\n`
@@ -149,7 +149,7 @@ function setAside(file: string, why: string, { files = realFiles, onDamage }: St
   return { incarnation: 0 }
 }
 
-/** `null` if it is damaged. */
+/** Returns `undefined` if the file is missing, and `null` if it is damaged. */
 function contentOf(files: Files, file: string): Content | null | undefined {
   const text = textOf(files, file, largestFile)
   if (text === undefined) return undefined

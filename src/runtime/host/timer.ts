@@ -1,7 +1,7 @@
-/** The longest that a timer of Node waits; one that is to wait for longer fires at once. */
+/** The longest delay of `setTimeout`. With a longer one, it fires at once. */
 const longest = 2 ** 31 - 1
 
-/** Fires after so many milliseconds, however many; gives what stops it. */
+/** Like `setTimeout`, but for any delay. Returns a function that cancels the timer. */
 export function after(ms: number, fire: () => void): () => void {
   let timer: ReturnType<typeof setTimeout>
   const wait = (left: number) => {

@@ -6,16 +6,16 @@ import { PortError } from './host.ts'
 
 export interface TraceFile {
   /**
-   * One line; with the system when this returns, so that a killed process has lost no line that it acted on. It is whole, or
-   * absent and this throws a `PortError`.
+   * Writes one line before returning, so a killed process loses no line that it acted on. On failure, removes the partial line and
+   * throws a `PortError`.
    */
   readonly record: (line: string) => void
   readonly close: () => void
 }
 
 /**
- * Opens a trace for appending, readable by its owner only. What a crash tore off at its end keeps a line of its own. Encrypted
- * texts lose their keys on the way.
+ * Opens a trace for appending, readable only by its owner. A last line that a crash truncated is terminated first. The keys of
+ * encrypted texts are removed from every line.
  */
 export function openTrace(file: string, secrets: 'hidden' | 'clear' = 'hidden'): TraceFile {
   const revealed = secrets === 'clear' ? revealing() : undefined
@@ -47,13 +47,13 @@ export function openTrace(file: string, secrets: 'hidden' | 'clear' = 'hidden'):
   }
 }
 
-/** A file that exists keeps its mode when it is opened. Devices, pipes and root's files are not ours to change. */
+/** Sets mode 0600, because opening an existing file keeps its mode. Devices, pipes and other users' files are left alone. */
 function restrict(handle: number): void {
   const stats = fstatSync(handle)
   if (stats.isFile() && stats.uid === process.geteuid?.()) fchmodSync(handle, 0o600)
 }
 
-/** A disk that fills up takes a part first, and refuses only the rest: that part is taken back. */
+/** Writes all bytes or none: a partial write to a full disk is truncated away. */
 function writeWhole(handle: number, bytes: Uint8Array): void {
   let written = 0
   try {

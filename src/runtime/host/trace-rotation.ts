@@ -3,7 +3,7 @@ import { PortError } from './host.ts'
 import type { Ports } from './ports.ts'
 import { openTrace, type TraceFile } from './trace-file.ts'
 
-/** With a `limit` in bytes, a trace that has reached half of it replaces FILE.1. */
+/** Opens a trace. With a `limit` in bytes, the file is renamed to FILE.1 when it reaches half of the limit. */
 export function openRotating(
   file: string,
   secrets: 'hidden' | 'clear',

@@ -5,7 +5,7 @@ import type { Random } from '../../core/random.ts'
 import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
 import type { Model } from './model.ts'
 
-/** The author's code around a node. It is called at each start of each node, real or simulated, and ends with the node. */
+/** The user's application code. It is called at each start of each node, real or simulated, and ends with the node. */
 export type App<Of extends Model = Model> = (node: AppNode<Of>) => unknown
 
 type Emitted<Of extends Model> = Spoken<Of['machines'][number], 'emits'>
@@ -15,41 +15,41 @@ type OfKind<Signal extends Named, Kind> = Signal extends unknown
     : never
   : never
 
-/** A node as the author's code sees it. Code that takes time and chance from here alone can be simulated. */
+/** The application's interface to its node. An application that takes time and randomness only from here can be simulated. */
 export interface AppNode<Of extends Model = Model> {
   readonly id: NodeId
   /** The name of its group in the model. */
   readonly group: string
-  /** Gives the machines a signal. When this returns they have taken it, and their durable state is on disk. */
+  /** Sends a signal to the machines. When this returns, they have processed it and their durable state is on disk. */
   signal(signal: Plain<Spoken<Of['machines'][number], 'hears'>>): void
-  /** Calls the listener after each step that emits such a signal. Returns what ends that. */
+  /** Calls the listener after each step that emits a signal of this kind. Returns a function that removes the listener. */
   on<Kind extends Emitted<Of>['kind']>(kind: Kind, listener: (signal: OfKind<Emitted<Of>, Kind>) => unknown): () => void
-  /** The next such signal. */
+  /** Resolves with the next signal of this kind. */
   once<Kind extends Emitted<Of>['kind']>(kind: Kind): Promise<OfKind<Emitted<Of>, Kind>>
   /** The present state of one of its machines. */
   state<M extends AnyMachine>(machine: M | string): ReturnType<M['initial']>
-  /** Milliseconds on the node's clock, which never goes back. */
+  /** Milliseconds on the node's monotonic clock. */
   now(): number
-  /** Calls `act` in so many milliseconds. Returns what cancels that. */
+  /** Calls `act` after `ms` milliseconds. Returns a function that cancels the call. */
   after(ms: number, act: () => unknown): () => void
   sleep(ms: number): Promise<void>
-  /** From 0 up to, but without, 1. Not for secrets. */
+  /** A random number in [0, 1). It is not suitable for secrets. */
   random(): number
-  /** Calls `act` when the node stops, halts or crashes in a simulation: for what the end of a process would release. */
+  /** Calls `act` when the node stops, halts or crashes in a simulation. Use it to release resources that a process exit would. */
   onEnd(act: () => void): void
 }
 
-/** What the real world and the simulated one give to one life of an app. */
+/** The environment of one incarnation of an application, real or simulated. */
 export interface AppPorts {
   readonly hear: (signal: Named) => void
   readonly state: () => NodeState
   readonly now: () => number
-  /** Calls with 0 keep their order, and promises settle between any two acts. */
+  /** Calls with a delay of 0 run in order, and promises settle between any two callbacks. */
   readonly after: (ms: number, act: () => void) => () => void
-  /** Performs the hand-overs of one step's signals, in order and after the step; by default like `after(0, …)`. */
+  /** Runs the listeners for one step's signals, in order and after the step. The default is `after(0, …)`. */
   readonly handOver?: (acts: readonly (() => void)[]) => void
   readonly random: Random
-  /** The author's code threw, or rejected. */
+  /** Called when the application throws or rejects. */
   readonly failed: (thrown: unknown) => void
 }
 
@@ -57,7 +57,7 @@ export interface AppHost {
   readonly node: AppNode
   readonly start: (app: App) => void
   readonly observe: (step: NodeStep) => void
-  /** None of the author's code is called any more, and what it awaits never comes. */
+  /** Cancels all timers and listeners, and runs the cleanups. Promises from `sleep` and `once` then never settle. */
   readonly end: () => void
 }
 
@@ -127,7 +127,7 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
   return {
     node,
     start: app => ended || call(() => app(node)),
-    // Never within the step: whoever gives a signal and then waits for the answer must not have missed it.
+    // Listeners never run within the step, so a caller that sends a signal and then awaits the answer cannot miss it.
     observe: ({ parts }) => {
       const acts = parts.flatMap(({ effects }) =>
         effects.flatMap(one => (one.kind === 'emit' ? () => tell(one.signal) : [])),

@@ -1,10 +1,10 @@
 import type { Node } from '../../core/stack.ts'
 import { openStore, type Store, type Stored } from '../host/store.ts'
 
-/** Turns durable state as an earlier spec kept it into what the present one has: JSON by machine and field. */
+/** Converts the durable state of an earlier spec, as JSON by machine and field, to that of the current spec. */
 export type Migrate = (kept: Stored) => Stored
 
-/** Authors change their specs: a field that is on disk and no longer durable is refused too, since it would be lost. */
+/** Opens the store of a user's model. A stored field that is no longer declared durable is refused, because it would be lost. */
 export function openDurable(folder: string, { stack, self }: Node, migrate: Migrate = kept => kept): Store {
   const durable = stack.machines.flatMap(({ name, state }) =>
     state.filter(field => field.durable).map(field => `${name}.${field.name}`),

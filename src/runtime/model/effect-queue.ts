@@ -1,6 +1,6 @@
 type Act = () => void
 
-/** An application that answers every signal with another one would starve the network. After so many, inputs go first. */
+/** After this many consecutive steps, inputs go first. An application that answers every signal would otherwise starve the network. */
 const mostStepsInRow = 16
 
 /**
@@ -18,12 +18,12 @@ export class EffectQueue {
   #yielding = false
   readonly #failed: (thrown: unknown) => void
 
-  /** `failed` gets the error of a send that had to wait. */
+  /** `failed` receives the errors of queued effects. */
   constructor(failed: (thrown: unknown) => void) {
     this.#failed = failed
   }
 
-  /** The signals of one step. They are never handed over within it, so that its caller can still listen for them. */
+  /** Queues the signals of one step. They are never delivered within the step, so that its caller can still subscribe to them. */
   handOver(signals: readonly Act[]): void {
     if (signals.length === 0) return
     for (const one of signals) this.#effects.push(one)
@@ -36,7 +36,7 @@ export class EffectQueue {
     else act()
   }
 
-  /** A message, a timer or a notice. */
+  /** Handles a message, a timer or a connection notice once the pending effects are done. */
   input(act: Act): void {
     if (this.#scheduled && !this.#yielding) this.#inputs.push(act)
     else act()

@@ -8,7 +8,7 @@ import { messageOf, SetupError } from './errors.ts'
 /** The bodies of a spec's `extern fn`, by `name` or by `module.name`. */
 export type Externs = Readonly<Record<string, (...args: never[]) => unknown>>
 
-/** What such a function throws, and a result of another type than the spec says, is a breach at its declaration. */
+/** Registers the functions. An exception, or a result of the wrong type, is a runtime error in the spec at the declaration. */
 export function provideExterns(program: TProgram, externs: Externs): void {
   const declared = [...program.modules.values()].flatMap(({ fns, file }) =>
     fns.flatMap(fn => {
@@ -39,10 +39,10 @@ function externKey({ body }: TFn): string | undefined {
   return 'expr' in body && body.expr.kind === 'extern' ? body.expr.name : undefined
 }
 
-/** The extern functions that the machines of a model may call and nobody provides. */
+/** The extern functions that a model's machines may call and that have no implementation. */
 export function missingExterns(model: TModel): string[] {
   const missing = new Set<string>()
-  // What is added while a set is walked is walked, too.
+  // Iterating over a set also visits the items that are added meanwhile.
   const parts = new Set<{ kind?: unknown; name?: string }>(model.groups.map(group => group.stack))
   for (const part of parts) {
     if (part.kind === 'extern' && part.name !== undefined && !isProvided(part.name)) missing.add(part.name)

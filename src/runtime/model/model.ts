@@ -19,7 +19,7 @@ export interface ModelOptions<M extends AnyMachine = AnyMachine> {
   readonly spec?: string | URL | undefined
   /** Generated machines. They give signals and messages their types; machines that are left out are interpreted. */
   readonly machines?: readonly M[] | undefined
-  /** Instead of `jsonCodec`. */
+  /** Replaces `jsonCodec`. */
   readonly codec?: NoInfer<Codec<Spoken<M, 'messages'>>> | undefined
   readonly externs?: Externs | undefined
 }
@@ -28,7 +28,7 @@ export interface ModelOptions<M extends AnyMachine = AnyMachine> {
 export interface Model<M extends AnyMachine = AnyMachine> {
   readonly name: string
   readonly nodes: readonly { readonly id: NodeId; readonly group: string }[]
-  /** Those of all its stacks. */
+  /** The machines of all its stacks. */
   readonly machines: readonly M[]
 }
 
@@ -37,14 +37,14 @@ export interface CheckedCodec extends Codec {
   decode(bytes: Uint8Array): Named
 }
 
-/** What is behind a model, and no part of the public interface. */
+/** A model with the internal fields that the public interface hides. */
 export interface Linked extends Model {
   readonly closed: ClosedModel
   readonly codec: CheckedCodec
   readonly externs: Externs
 }
 
-/** Reads and checks the specs. Rejects with a `SetupError` that says what keeps the model from running. */
+/** Loads and checks the specs. Rejects with a `SetupError` if the model cannot be run. */
 export async function loadModel<M extends AnyMachine = AnyMachine>(
   name: string,
   options: ModelOptions<M> = {},
@@ -69,7 +69,7 @@ export async function loadModel<M extends AnyMachine = AnyMachine>(
   return linked as Model as Model<M>
 }
 
-/** For whoever is about to run a model. Extern functions belong to the process: from now on they are this model's. */
+/** Call this before running a model. Extern functions are global to the process, so it installs those of this model. */
 export function activate(model: Model): Linked {
   const linked = model as Linked | undefined
   if (!linked?.closed) throw new SetupError('expected a model from `await loadModel(name)`')
@@ -128,7 +128,7 @@ function checking(own: Codec, machines: readonly AnyMachine[]): CheckedCodec {
       return Uint8Array.from(bytes)
     },
     decode: bytes => {
-      // A buffer of its own: `new DataView(bytes.buffer)` must not see what else the socket read.
+      // Copy the bytes, so that `new DataView(bytes.buffer)` does not expose other data from the socket.
       const message = own.decode(Uint8Array.from(bytes))
       const shape = shapeOf(shapes, message)
       return fromPlain(shape, message, shape.name) as Named

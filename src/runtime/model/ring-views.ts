@@ -27,7 +27,7 @@ export function ringNode(self: NodeId, ids: readonly NodeId[]): Node {
 
 export const ringCodec = jsonCodec([Evs])
 
-/** What a step of the model's stack says to the ring. */
+/** Translates the multicasts in a step of the model's stack into signals for the ring. */
 export function down(views: ViewSignals, step: NodeStep): Named[] {
   return signalsLeaving(step)
     .filter(signal => signal.kind === views.multicast.name)
@@ -38,7 +38,7 @@ export function down(views: ViewSignals, step: NodeStep): Named[] {
     })
 }
 
-/** What a step of the ring says to the model's stack. */
+/** Translates the views and deliveries in a step of the ring into signals for the model's stack. */
 export function up(views: ViewSignals, step: NodeStep): Named[] {
   return (signalsLeaving(step) as (Installed | Delivered)[]).flatMap(signal => {
     if (signal.kind === 'Installed')
@@ -52,7 +52,7 @@ export function up(views: ViewSignals, step: NodeStep): Named[] {
   })
 }
 
-/** All members hear the same: one that cannot read a payload must not go on without it. */
+/** All members must deliver the same messages, so a member that cannot parse a payload halts. */
 function payloadOf(views: ViewSignals, piece: string, from: NodeId): unknown {
   try {
     return (parseNamed(byName([views.multicast]), piece) as Named & { payload: unknown }).payload

@@ -1,3 +1,8 @@
+/*
+ * Runs a user's model on real nodes (`muster run`). `model.ts` loads the model, `app.ts` hosts the application, `network/` carries
+ * the messages, and `effect-queue.ts` orders the effects. For a model with views, `ring-views.ts` adds a Totem ring.
+ */
+
 import { randomInt } from 'node:crypto'
 import path from 'node:path'
 import type { Named, NodeId } from '../../core/machine.ts'
@@ -22,25 +27,25 @@ import { type Protocol, protocolOf } from './network/transport.ts'
 import { down, ringCodec, ringNode, up } from './ring-views.ts'
 
 export interface RunOptions<Of extends Model = Model> extends AddressOptions {
-  /** Which node of the model to be. */
+  /** The id of the model's node to run. */
   readonly node: NodeId
   readonly app?: App<Of> | undefined
   /** The folder for durable state, by default `.muster/MODEL` in the project. Nodes may share it. */
   readonly state?: string | undefined
-  /** Called with what is on disk, at each start but the first. */
+  /** Converts the stored state. It is called at each start that finds one. */
   readonly migrate?: Migrate | undefined
   /** The file that the trace is appended to. */
   readonly trace?: string | undefined
-  /** Instead of what follows from the model's `links`. */
+  /** Overrides the protocol that the model's `links` imply. */
   readonly transport?: Protocol | undefined
-  /** Hears of connections and of dropped messages; by default stderr does. */
+  /** Receives log lines about connections and dropped messages. By default they go to stderr. */
   readonly log?: ((text: string) => void) | undefined
 }
 
 export interface RunningNode<Of extends Model = Model> extends AppNode<Of> {
-  /** Ends the node in good order, and gives `ended`. */
+  /** Stops the node cleanly, and returns `ended`. */
   stop(): Promise<void>
-  /** Settles once everything is closed. Rejects when the node halted: a breach, a failed disk, an error of the app. */
+  /** Settles once everything is closed. Rejects after a runtime error in the spec, a disk failure or an application error. */
   readonly ended: Promise<void>
 }
 
@@ -54,7 +59,7 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
   const protocol = protocolOf(world, options.transport)
   const places = await placeNodes(idsOf(model), self, options)
   let life: Life
-  // The port comes first: it tells whether this very node runs already, before its state is touched.
+  // Bind the port before touching the state: binding fails if this node is already running.
   const network = await openNetwork({
     ...{ ...places, self, model: name, protocol, log },
     codec: world.views ? ringCodec : linked.codec,
@@ -78,17 +83,17 @@ function idsOf(model: Model): NodeId[] {
 
 const now = () => performance.timeOrigin + performance.now()
 
-/** A timer of 0 ms takes a millisecond, which every signal would wait. */
+/** A delay of 0 uses `setImmediate`, because a timer would delay every signal by a millisecond. */
 function soonOrAfter(ms: number, act: () => void): () => void {
   if (ms > 0) return after(ms, act)
   const soon = setImmediate(act)
   return () => clearImmediate(soon)
 }
 
-/** The host of a node with all that it has open, from its start to its end. */
+/** One run of a node, from start to stop: its hosts, store, trace, network and application. */
 export class Life {
   readonly host: Host
-  /** Under a model with views. */
+  /** The host of the membership protocol, if the model has views. */
   readonly ring: Host | undefined
   readonly store: Store
   readonly #model: Linked
@@ -117,7 +122,7 @@ export class Life {
         },
       })
     }
-    // Before the store, which counts a life that the trace must not lack.
+    // Open the trace first: opening the store counts an incarnation, which must appear in the trace.
     this.#trace = options.trace === undefined ? undefined : openTrace(options.trace)
     try {
       this.store = openDurable(folder, node, options.migrate)
@@ -141,7 +146,7 @@ export class Life {
     return { ...this.#app.node, ended: this.#ended, stop: () => this.#stop() }
   }
 
-  /** False if no machine takes such a message. */
+  /** Returns `false` if no machine receives this kind of message. */
   deliver(from: NodeId, message: Named): boolean {
     const host = this.ring ?? this.host
     if (takers(host.node.stack, { kind: 'message', from, message }).length === 0) return false
@@ -149,7 +154,7 @@ export class Life {
     return true
   }
 
-  /** A signal that does not come from the application. */
+  /** Queues a signal that does not come from the application. */
   notify(signal: Named): void {
     this.#queue.input(() => this.host.hear(signal))
   }
@@ -170,7 +175,7 @@ export class Life {
     )
   }
 
-  /** Whoever gave the signal must not go on as if it were on disk. */
+  /** Throws if the node has halted, so that the application does not assume that the signal's result is on disk. */
   #hear(signal: Named): void {
     this.host.hear(signal)
     const halted = this.host.halted()
@@ -191,7 +196,7 @@ export class Life {
     return this.#ended
   }
 
-  /** No further step; what the last one sent still leaves, and the app hears what it emitted. */
+  /** Stops taking steps. The last step's messages are still sent, and its signals still reach the application. */
   #leave(): void {
     this.host.stop(true)
     setImmediate(() => {

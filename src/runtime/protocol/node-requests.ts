@@ -2,7 +2,7 @@ import { flag, integer, optional, text, type Verbs } from './fields.ts'
 
 const nodeid = integer(1, 0xffff_ffff)
 
-/** What a client asks of its ring node or satellite, as it would with libcmap and libcfg. */
+/** Requests to a ring node or satellite that correspond to libcmap and libcfg. */
 export const nodeVerbs = {
   nodes: {},
   cmap: { prefix: optional(text()) },
@@ -11,7 +11,7 @@ export const nodeVerbs = {
   'shutdown-reply': { agrees: flag },
 } satisfies Verbs
 
-/** What an operator asks of a ring node that has satellites. */
+/** An operator's requests to a ring node that has satellites. */
 export const satelliteVerbs = {
   satellites: {},
   'satellites-move': { satellite: nodeid, parent: nodeid },

@@ -35,7 +35,7 @@ export const operatorVerbs = {
   },
   /** Answers when the cluster has reacted to all earlier requests, and is idle. */
   'resources-wait': { timeout },
-  /** Answers when the resource is active again. It goes on if the client disconnects. */
+  /** Answers when the resource is active again. The restart continues if the client disconnects. */
   'resources-restart': { resource: word, node, timeout, dryRun: optional(flag) },
 } satisfies Verbs
 

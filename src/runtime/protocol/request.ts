@@ -1,3 +1,8 @@
+/*
+ * Parses and validates the requests of the control protocol. Services declare their verbs in the tables of `*-requests.ts`, with
+ * the field types of `fields.ts`. The remaining verbs are parsed here.
+ */
+
 import type { NodeId } from '../../core/machine.ts'
 import { type Frame, frameKind } from '../../formats/control-frames.ts'
 import { groupBytes, longestGroup } from '../../formats/group-name.ts'
@@ -17,12 +22,12 @@ import { replicationVerbs } from './replication-requests.ts'
 import { ticketVerbs } from './ticket-requests.ts'
 import { toolVerbs } from './tool-requests.ts'
 
-/** What may be asked of a running node: one JSON object a line, or one frame, and one comes back. */
+/** A request to a running node: one JSON object in a line, or one frame. Each request gets one answer. */
 export type Request =
   | { readonly do: 'status' }
   | { readonly do: 'cut'; readonly nodes: readonly NodeId[]; readonly direction: CutDirection }
   | { readonly do: 'heal' }
-  /** Reads the configuration and the keys of the envelope anew. */
+  /** Reads the configuration and the keys again. */
   | { readonly do: 'reload' }
   | { readonly do: 'stop' }
   | GroupRequest
@@ -44,12 +49,12 @@ const declared = {
   ...satelliteVerbs,
 }
 
-/** What an operator asks of a cluster that runs resources. */
+/** An operator's requests to a cluster that runs resources. */
 export type ResourceRequest =
   | { readonly do: 'resources' }
-  /** `cib`: the text of one, which takes the place of the cluster's. */
+  /** Replaces the cluster's CIB with the text in `cib`. */
   | { readonly do: 'resources-configure'; readonly cib: string }
-  /** Clears its fail counts and probes it again. Without `resource`: all that have failed. */
+  /** Clears the resource's fail counts and probes it again. Without `resource`, it applies to all failed resources. */
   | { readonly do: 'resources-cleanup'; readonly resource?: string; readonly node?: string }
   /** `node`: its name or its id. */
   | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
@@ -63,21 +68,21 @@ export type ResourceRequest =
       readonly standby?: boolean
     }
 
-/** What a client of a process group asks for, over its own connection. */
+/** The requests of a client of a process group. */
 export type GroupRequest =
   /** `group`: 1 to 127 bytes of UTF-8. `pid`: the number of the process. */
   | { readonly do: 'join'; readonly group: string; readonly pid: number }
   | { readonly do: 'leave' }
-  /** In order, up to the first that is refused; each one character for each byte. */
+  /** Multicasts the bodies in order, until one is refused. Each body is a Latin-1 string with one character for each byte. */
   | { readonly do: 'send'; readonly bodies: readonly string[] }
 
-/** What the process of a group with views asks for, over its own connection; and an operator, or whoever fences. */
+/** The requests of a process in a group with views. `view-name` comes from an operator or a fencing agent. */
 export type ViewRequest =
-  /** `remembers`: the view that its state is of; without it the process has no state. */
+  /** `remembers` is the view to which the process's state belongs. Without it, the process has no state. */
   | { readonly do: 'view-join'; readonly group: string; readonly remembers?: RememberedView }
   | { readonly do: 'view-leave' }
   | { readonly do: 'view-send'; readonly bodies: readonly string[] }
-  /** The part with this node goes on. */
+  /** Names the partition with this node as the one that continues. */
   | { readonly do: 'view-name'; readonly node: NodeId }
 
 /** A lineage is named by the ring and the exchange in which it began. */
@@ -87,43 +92,42 @@ export interface RememberedView {
   readonly generation: number
 }
 
-/** What may be asked of votequorum, by an operator and by the daemon of a quorum device (votequorum_overview(3)). */
+/** Requests to votequorum from an operator or the daemon of a quorum device (votequorum_overview(3)). */
 export type QuorumRequest =
   | { readonly do: 'quorum' }
-  /** The answer to `quorum` comes again whenever it is another. */
+  /** Like `quorum`, but the answer is sent again whenever it changes. */
   | { readonly do: 'watch' }
   | { readonly do: 'set-expected'; readonly votes: number }
-  /** `node`: without it the node that is asked. */
+  /** `node` defaults to the node that receives the request. */
   | { readonly do: 'set-votes'; readonly votes: number; readonly node?: NodeId }
   | { readonly do: 'cancel-wait-for-all' }
   /** `name`: 1 to 254 printable characters of ASCII. */
   | { readonly do: 'device-register'; readonly name: string }
   | { readonly do: 'device-unregister'; readonly name: string }
-  /** `ring`: the one that the device has seen. */
+  /** `ring` is the ring id that the device has seen. */
   | { readonly do: 'device-poll'; readonly name: string; readonly castsVote: boolean; readonly ring: RingId }
   | { readonly do: 'device-master-wins'; readonly name: string; readonly allowed: boolean }
 
-/** Asks that both sides go on in frames (src/formats/control-frames.ts); whoever reads the connection sees to it. */
+/** Switches both directions to frames (src/formats/control-frames.ts). The connection handles it, not a service. */
 export interface FramesRequest {
   readonly do: 'frames'
 }
 
-/** A line that is no request: `offset` counts characters from 0. In a frame with messages it counts the bytes behind the length. */
+/** The error for an invalid request. `offset` counts characters from 0 or, in a frame of messages, the bytes after the length. */
 export interface BadRequest {
   readonly error: string
   readonly offset: number
 }
 
-/** Generations and ring sequences count up by ones and fours; a claim beyond is malice, and sums would not be exact. */
+/** Generations and ring sequence numbers grow in small steps. Only a forged one exceeds this limit, which keeps arithmetic exact. */
 const mostClaimed = 2 ** 40
-/** As many votes as corosync-quorumtool takes. */
+/** The most votes that corosync-quorumtool accepts. */
 const mostVotes = 0x7fff_ffff
 
-/** Messages in one request. */
 const mostBodies = 1000
 const base64 = /^[A-Za-z0-9+/]*={0,2}$/
 
-/** The members of each request. */
+/** The fields that each verb allows. */
 const members: Readonly<Record<string, readonly string[]>> = {
   status: ['do'],
   cut: ['do', 'nodes', 'direction'],
@@ -156,7 +160,7 @@ const members: Readonly<Record<string, readonly string[]>> = {
   'resources-confirm-fenced': ['do', 'node'],
 }
 
-/** Reads one line; whatever the line is, an answer comes out. */
+/** Parses one line. It never throws. */
 export function readRequest(line: string): Request | FramesRequest | BadRequest {
   let json: unknown
   try {
@@ -206,7 +210,7 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
   }
 }
 
-/** Reads one frame; whatever is in it, an answer comes out. */
+/** Parses one frame. It never throws. */
 export function readFrame(frame: Frame): Request | FramesRequest | BadRequest {
   const { kind, bytes, from, to } = frame
   switch (kind) {
@@ -254,7 +258,7 @@ function readJoin({ group, pid }: Record<string, unknown>, bad: Bad): Request | 
   return { do: 'join', group: group as string, pid }
 }
 
-/** What is wrong with the name of a group, if anything. */
+/** Returns an error message if the group name is invalid. */
 export function wrongGroup(group: unknown, longest: number): string | undefined {
   const bytes = typeof group === 'string' && group.length <= longest ? groupBytes(group) : Buffer.alloc(0)
   if (!bytes) return '"group" contains an invalid character'
@@ -293,7 +297,7 @@ function readViewName({ node }: Record<string, unknown>, bad: Bad): Request | Ba
   return { do: 'view-name', node }
 }
 
-/** Each has a name or a text, and some say whether. */
+/** `on`, `granted` and `standby` are booleans, `until` is a time, and all other fields are non-empty strings. */
 function readResources(verb: string, request: Record<string, unknown>, bad: Bad): Request | BadRequest {
   const { until = 0, standby = false } = request
   if (typeof until !== 'number' || Math.abs(until) > 2 ** 52)
@@ -326,7 +330,7 @@ function readDevice(
   { name, castsVote, ring, allowed }: Record<string, unknown>,
   bad: Bad,
 ): Request | BadRequest {
-  // The array in the message has 255 bytes, the NUL among them.
+  // The field in votequorum's message has 255 bytes, including the NUL.
   if (typeof name !== 'string' || !/^[\x20-\x7e]{1,254}$/.test(name))
     return bad('"name" must be 1 to 254 printable ASCII characters', 'name')
   if (verb === 'device-poll') {

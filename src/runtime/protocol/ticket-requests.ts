@@ -3,7 +3,7 @@ import { replicationVerbs } from './replication-requests.ts'
 
 const ticket = text('a ticket name')
 
-/** What an operator asks of a site or an arbitrator. */
+/** An operator's requests to a site or an arbitrator. */
 export const ticketVerbs = {
   'ticket-list': {},
   'ticket-grant': { ticket, immediate: optional(flag) },
@@ -17,7 +17,7 @@ export const ticketVerbs = {
     name: text('1 to 63 printable characters without spaces', /^[^\p{C}\s]{1,63}$/u),
     value: nullable(text('up to 127 printable characters', /^[^\p{C}]{0,127}$/u)),
   },
-  /** What a member asks of the node beside it. */
+  /** A booth member's request to its local cluster node. */
   'resources-site': {},
   ...replicationVerbs,
 } satisfies Verbs

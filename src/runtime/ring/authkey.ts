@@ -3,7 +3,7 @@ import { readKeyFile } from '../../os/trust.ts'
 
 /** A secret that all nodes of a cluster share. */
 export interface Authkey {
-  /** Tells keys apart on the wire, and says nothing about them: the beginning of a hash. */
+  /** Identifies the key on the wire without revealing it: the first four bytes of a hash. */
   readonly id: number
   readonly secret: Uint8Array
 }
@@ -12,8 +12,8 @@ const fewest = 32
 const most = 4096
 
 /**
- * The keys of these files, the first to seal with, all to open with. A file is the key as it is, 32 to 4,096 bytes, as
- * `corosync-keygen` writes it, and may be read by its owner alone. Throws with the name of the file and the reason.
+ * Reads key files. The first key encrypts, and all keys decrypt. A file holds 32 to 4,096 raw bytes, as `corosync-keygen` writes them,
+ * and must be readable only by its owner. Errors name the file and the reason.
  */
 export function readAuthkeys(files: readonly string[]): Authkey[] {
   const keys = files.map(readAuthkey)

@@ -6,17 +6,17 @@ import { encodePacket } from '../../formats/totem/encode-packet.ts'
 import type { Mcast, Packet } from '../../formats/totem/packet.ts'
 import { decodeText, encodeText } from '../../formats/totem/payload.ts'
 
-/** Bytes to messages and back. Neither direction throws, whatever the bytes and the values are. */
+/** Converts messages to bytes and back. Neither direction throws for invalid input. */
 export interface Codec {
   readonly encode: (message: Named, from: NodeId) => Encoded
-  /** `from` is who sent the datagram, as far as it says; absent where anybody may send what somebody else made. */
+  /** `from` is the sender that the datagram claims. It is undefined for multicasts, which any member may retransmit. */
   readonly decode: (bytes: Uint8Array) => { readonly message: Named; readonly from: NodeId | undefined } | Refused
 }
 
-/** The bytes are not to be changed: they may be handed out again. */
+/** The caller must not modify the bytes, because they are cached. */
 export type Encoded = { readonly bytes: Uint8Array } | { readonly unsendable: string }
 
-/** What `spec/evs.mu` says to the network; a spec with other fields needs another codec, and hears so at once. */
+/** The fields of the messages in `spec/evs.mu`. `evsCodec` refuses a spec whose fields differ. */
 const known: Readonly<Record<string, string>> = {
   Token: 'ring seq hop aru aruBy missing fcc backlog moreOld',
   Mcast: 'of',
@@ -27,8 +27,8 @@ const known: Readonly<Record<string, string>> = {
 }
 
 /**
- * The wire format of corosync 3.1 over udpu without encryption, for the messages of `spec/evs.mu`. Written is little
- * endian; membership messages are read in either order, multicasts in little endian, since what they carry is read later.
+ * The Totem wire format of corosync 3.1, for the messages of `spec/evs.mu`. It writes little endian. It reads membership messages in
+ * either byte order, but multicasts only in little endian, because their payload is decoded later.
  */
 export function evsCodec(machine: AnyMachine): Codec {
   for (const [kind, fields] of Object.entries(known)) {
@@ -37,7 +37,7 @@ export function evsCodec(machine: AnyMachine): Codec {
   }
   let last: { readonly message: Named; readonly from: NodeId; readonly encoded: Encoded } | undefined
   return {
-    // A multicast goes to each node in a datagram of its own, one right after the other: it is encoded once.
+    // A multicast is sent as consecutive datagrams, one for each node, so the last encoding is cached.
     encode: (message, from) => {
       if (last?.message !== message || last.from !== from) last = { message, from, encoded: encoded(message, from) }
       return last.encoded
@@ -61,7 +61,7 @@ function encoded(message: Named, from: NodeId): Encoded {
 // biome-ignore lint/suspicious/noExplicitAny: values of the spec, whose shapes `evsCodec` has checked by name
 type Any = Rec & Record<string, any>
 
-/** Below every sequence number, where upstream has 2^32 - 1. */
+/** The spec writes -1 for an aru below every sequence number. corosync writes 2^32 - 1. */
 const nothing = 0xffff_ffff
 const counted = (n: number) => (n < 0 ? nothing : n)
 const uncounted = (n: number) => (n === nothing ? -1 : n)
@@ -117,10 +117,10 @@ function packetOf(message: Any, from: NodeId): Packet {
   }
 }
 
-/** A message of an old ring goes whole and unchanged into one of the new ring. */
+/** In recovery, a message of the old ring is encapsulated unchanged in a message of the new ring. */
 function mcastOf(of: Any): Packet {
   const { from, seq, body } = of
-  // Whoever sends it again sends it with the same bytes.
+  // The header names the originator, so a retransmission by any node has the same bytes.
   const header = { nodeid: from, targetNodeid: 0 }
   const thisSeqno = of.ordinal % 2 ** 31
   const guarantee = of.safe ? 1 : 0
@@ -147,7 +147,7 @@ function mcastOf(of: Any): Packet {
   }
 }
 
-/** Receivers take who leaves from the end of the list. */
+/** Receivers take the id of a leaving node from the end of the failed list. */
 function leaverLast(failed: SortedSet<NodeId>, leaver: NodeId): NodeId[] {
   const others = [...failed].filter(one => one !== leaver)
   return failed.items.includes(leaver) ? [...others, leaver] : others
@@ -160,7 +160,7 @@ function ringId(ring: Any | undefined): RingId {
 
 // ---------------------------------------------------------------- reading
 
-// What comes with every message: their makers at hand.
+// Record constructors are prepared once, because every message needs them.
 type Made = Rec & Readonly<Record<string, Value>>
 const readRing = maker<Made>('rep', 'seq')
 const token = maker<Made & Named>(...['kind', ...(known.Token as string).split(' ')])
@@ -262,12 +262,12 @@ function bodyOf(packet: Mcast | Extract<Packet, { kind: 'EncapsulatedMcast' }>):
   return packetBody({ kind: 'Packet', pieces: new List(pieces), goesOn: fragmented, continues: continuation })
 }
 
-/** `at`: where in the datagram it stands, for whoever is told that it is none. */
+/** `at` is the offset of the ring id in the datagram, for error messages. */
 function ringOf({ rep, seq }: RingId, at: number): Value {
   return readRing({ rep: node(rep, at), seq: sequence(seq, at + 4) })
 }
 
-/** Ring sequences count up from 1 by fours; nobody gets beyond this but by malice, and there sums would not be exact. */
+/** Ring sequence numbers grow in small steps. Only a forged one exceeds this limit, which keeps arithmetic exact. */
 const mostSequence = 2 ** 48
 function sequence(seq: number, at: number): number {
   if (seq > mostSequence) throw new Malformed('ring sequence out of range', at)

@@ -1,7 +1,7 @@
-/** Counts by reason. Reasons come from the program, never from the network: the table cannot grow without end. */
+/** Counters by reason. Reasons come from the program, never from the network, so the table is bounded. */
 export interface Counters {
   readonly count: (reason: string) => void
-  /** In the order of the alphabet. */
+  /** Returns the counts in alphabetical order. */
   readonly all: () => Readonly<Record<string, number>>
 }
 

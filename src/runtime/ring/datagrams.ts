@@ -2,11 +2,11 @@ import type { Socket } from 'node:dgram'
 import type { Mmsg } from './mmsg.ts'
 import { addressIn, sockaddrOf } from './sockaddr.ts'
 
-/** The system took a datagram, or did not. */
+/** Called when the kernel has accepted a datagram, or with the error. */
 export type Left = (error: Error | null) => void
 type Hear = (datagram: Uint8Array, address: string) => void
 
-/** How datagrams pass a bound socket. They keep their order, and all go to one port. */
+/** Sends and receives datagrams on a bound socket. Datagrams are sent in order, and all to the same port. */
 export interface Datagrams {
   readonly send: (datagram: Uint8Array, address: string, left: Left) => void
   readonly listen: (hear: Hear) => void
@@ -22,14 +22,14 @@ export function oneByOne(socket: Socket, port: number): Datagrams {
 }
 
 const slots = 64
-/** Any datagram fits. No power of two: the slots would compete for the same lines of the cache. */
+/** Any datagram fits in a slot. The size is not a power of two, so that slots do not compete for the same cache lines. */
 const slotSize = 65_536 + 1_600
-/** Bursts are made of datagrams of this size and more. Behind a token or a ping nobody looks for others. */
+/** Bursts consist of datagrams of at least this size. A smaller one, such as a token or a ping, triggers no read-ahead. */
 const large = 400
-/** So many are read ahead of Node in one turn of its loop: timers and clients must have theirs. */
+/** The limit on datagrams read ahead in one turn of the event loop, so that timers and clients are not starved. */
 const mostInTurn = 128
 
-/** Bursts pass in one system call. The socket stays Node's, which waits for it, and gets whatever the system did not take at once. */
+/** Sends and receives each burst in one system call. Node still polls the socket, and sends the datagrams that a batch could not. */
 export function inBatches(socket: Socket, port: number, mmsg: Mmsg): Datagrams {
   const plain = oneByOne(socket, port)
   const fd = descriptorOf(socket)
@@ -43,7 +43,7 @@ export function inBatches(socket: Socket, port: number, mmsg: Mmsg): Datagrams {
   const flush = (): void => {
     const all = waiting
     waiting = []
-    // Nothing may overtake what Node still holds.
+    // A batch must not overtake datagrams in Node's send queue.
     const taken = all.length > 0 && socket.getSendQueueCount() === 0 ? mmsg.send(fd, outgoing, all.length) : 0
     all.forEach(({ datagram, address, left }, i) => {
       if (i < taken) left(null)
@@ -84,14 +84,14 @@ export function inBatches(socket: Socket, port: number, mmsg: Mmsg): Datagrams {
       }),
     close: () => {
       flush()
-      // The descriptor may soon be another file's.
+      // The descriptor may soon be reused for another file.
       open = false
       return plain.close()
     },
   }
 }
 
-/** Node has no interface for it. A version that keeps it elsewhere goes without batches. */
+/** Node has no public interface for the descriptor. If it is not found, datagrams are not batched. */
 function descriptorOf(socket: Socket): number | undefined {
   return Object.getOwnPropertySymbols(socket)
     .map(symbol => Reflect.get(socket, symbol)?.handle?.fd as unknown)

@@ -5,12 +5,12 @@ import { make } from '../../core/ops.ts'
 import type { Authkey } from './authkey.ts'
 
 /**
- * The datagrams of the envelope, as bytes:
+ * The wire format of the envelope, with sizes in bytes:
  *
  *     data   magic 2, version 1, kind 1, key 4, sender 4, counter 8, ciphertext, tag 16
  *     hello  magic 2, version 1, kind 1, key 4, sender 4, receiver 4, session 16, challenge 16, answer 16, tag 16
  *
- * All numbers are big-endian. A challenge or an answer of zeros is none. A nonce is one character below U+0100 for each byte.
+ * All numbers are big-endian. A challenge or an answer of zeros is absent. The spec holds nonces as Latin-1 strings.
  */
 export const head = { magic: 0x4d53, version: 1, data: 1, hello: 2 }
 export const size = { data: 20, hello: 80, tag: 16, nonce: 16 }
@@ -19,20 +19,19 @@ const none = '\0'.repeat(size.nonce)
 /** What the envelope adds to a datagram, in bytes. */
 export const overhead = size.data + size.tag
 
-/** What a datagram says of itself, by whichever tag. */
+/** The header of a datagram. It is unauthenticated until the tag has been verified. */
 export interface Head {
   readonly kind: number
   readonly key: number
   readonly sender: NodeId
 }
 
-/** Nothing, if it is no datagram of an envelope. */
+/** Returns `undefined` if the bytes are not an envelope datagram. */
 export function readHead(bytes: Buffer): Head | undefined {
   if (bytes.length < size.data || bytes.readUInt16BE(0) !== head.magic || bytes[2] !== head.version) return undefined
   return { kind: bytes[3] as number, key: bytes.readUInt32BE(4), sender: bytes.readUInt32BE(8) }
 }
 
-/** Writes the head of a datagram; what comes behind is the caller's. */
 export function writeHead(bytes: Buffer, { kind, key, sender }: Head): void {
   bytes.writeUInt16BE(head.magic, 0)
   bytes[2] = head.version
@@ -41,13 +40,13 @@ export function writeHead(bytes: Buffer, { kind, key, sender }: Head): void {
   bytes.writeUInt32BE(sender, 8)
 }
 
-/** The counter of a datagram of data; nothing beyond 2^53, which no peer comes to. */
+/** The counter of a data datagram, or `undefined` from 2^53 on, which no peer reaches. */
 export function readCounter(bytes: Buffer): number | undefined {
   const counter = bytes.readUInt32BE(12) * 2 ** 32 + bytes.readUInt32BE(16)
   return Number.isSafeInteger(counter) ? counter : undefined
 }
 
-/** A greeting with its tag. */
+/** Encodes a greeting with its authentication tag. */
 export function helloBytes(key: Authkey, sender: NodeId, hello: Greet): Buffer {
   const bytes = Buffer.alloc(size.hello)
   writeHead(bytes, { kind: head.hello, key: key.id, sender })
@@ -59,7 +58,7 @@ export function helloBytes(key: Authkey, sender: NodeId, hello: Greet): Buffer {
   return bytes
 }
 
-/** What a greeting says; nothing, where its form or its tag is wrong. */
+/** Decodes a greeting. Returns `undefined` if its length or tag is wrong. */
 export function readHello(key: Authkey, bytes: Buffer): Content | undefined {
   if (bytes.length !== size.hello || !timingSafeEqual(tagOf(key, bytes), bytes.subarray(64))) return undefined
   const nonce = (at: number) => bytes.toString('latin1', at, at + size.nonce)

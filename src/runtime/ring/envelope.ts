@@ -21,18 +21,17 @@ import { type Head, head, helloBytes, overhead, readCounter, readHead, readHello
 import { type Cipher, type Direction, direction, type Ends } from './sealing.ts'
 
 /**
- * An authenticated and encrypted envelope around each datagram, for clusters of Muster nodes alone. What a stranger sends, what
- * was changed and what is sent again is not opened. Who is challenged, whose session is proved and what is admitted is
- * decided in spec/envelope.mu; here are the bytes and the cryptography.
+ * Encrypts and authenticates datagrams, for clusters of Muster nodes only. Forged, modified and replayed datagrams are dropped.
+ * spec/envelope.mu decides on challenges, sessions and the replay window; this module does the encoding and the cryptography.
  */
 export interface Envelope {
-  /** For one peer; nothing as long as the peer has not proved its session: a greeting is sent instead. */
+  /** Encrypts a datagram for one peer. Until the peer has proved its session, returns `undefined` and sends a greeting instead. */
   readonly seal: (to: NodeId, bytes: Uint8Array) => Uint8Array | undefined
-  /** What is in a datagram and whose it is, for sure; or why it is dropped; `greeting` when it only made acquaintance. */
+  /** Returns the plaintext and its authenticated sender, or the reason for dropping it. `greeting` means a handshake datagram. */
   readonly open: (bytes: Uint8Array) => { readonly from: NodeId; readonly bytes: Uint8Array } | Dropped
-  /** From now on these keys: the first to seal with, all to open with. */
+  /** Replaces the keys. The first key encrypts, and all keys decrypt. */
   readonly rekey: (keys: readonly Authkey[]) => void
-  /** From now on these peers. Sessions are kept, so that nothing can be sent again to a peer that comes back. */
+  /** Replaces the peers. Sessions are kept, so that the datagrams of a peer that is listed again cannot be replayed. */
   readonly admit: (peers: readonly NodeId[]) => void
 }
 
@@ -50,16 +49,16 @@ export interface EnvelopeOptions {
   readonly self: NodeId
   readonly keys: readonly Authkey[]
   readonly cipher: Cipher
-  /** Whom to speak to; others are not answered. */
+  /** Only these nodes are answered. */
   readonly peers: readonly NodeId[]
-  /** So many bytes that nobody can guess. */
+  /** A cryptographically secure source of random bytes. */
   readonly randomBytes: (size: number) => Uint8Array
-  /** Milliseconds, for how often greetings go out. */
+  /** A clock in milliseconds, which limits the rate of greetings. */
   readonly now: () => number
   readonly greet: (to: NodeId, bytes: Uint8Array) => void
 }
 
-/** What the machine comes to about one datagram, in or out. */
+/** The machine's decision about one incoming or outgoing datagram. */
 type Decision = Seal | Admitted | DroppedSignal
 
 const garbled = make<Content>({ kind: 'Garbled' })
@@ -72,7 +71,7 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
   const take = Sessions.quick ?? Sessions.step
   let state = Sessions.initial(context)
   let keys = byId(options.keys)
-  // What is derived of keys and sessions is worked out once: by peer and key, the last of each direction.
+  // Derived keys are cached: the latest one for each direction, peer and shared key.
   const outward: Known = new Map()
   const inward: Known = new Map()
   const timers = new Map<string, { readonly timer: Named; readonly at: number }>()
@@ -117,7 +116,7 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
     }
   }
 
-  /** Timers only say that time has passed: they fire when there is something to decide again. */
+  /** Timers only record that time has passed, so they fire lazily, before the next signal. */
   function fire(): void {
     const now = options.now()
     for (const [name, { timer, at }] of timers) {
@@ -140,7 +139,7 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
     return made
   }
 
-  /** A datagram of data may be opened between the session that its sender proved and ours, and for nothing else. */
+  /** Decrypts a data datagram with the key for the sender's proved session and this node's session, and with no other. */
   function openData(sender: NodeId, key: Authkey, bytes: Buffer): Read {
     if (bytes.length < overhead) return { content: garbled }
     const sending = state.proved.get(sender)
@@ -202,11 +201,11 @@ type Known = Map<NodeId, Map<number, Direction>>
 
 interface Read {
   readonly content: Content
-  /** What was in the datagram, if its tag is right. */
+  /** The plaintext, if the authentication tag is valid. */
   readonly opened?: Uint8Array | undefined
 }
 
-/** Of two with one id the first. */
+/** If two keys have the same id, the first wins. */
 function byId(keys: readonly Authkey[]): ReadonlyMap<number, Authkey> {
   return new Map(keys.toReversed().map(key => [key.id, key]))
 }

@@ -1,9 +1,9 @@
 const header = 4
 
-/** A length that no frame has: nothing follows it. It shows that the sender is still there. */
+/** A heartbeat is a length that no frame has, with no body. It shows that the sender is alive. */
 export const heartbeat = Buffer.alloc(header, 0xff)
 
-/** Their length in four bytes, big endian, and the bytes. */
+/** Prefixes the bytes with their length, as four bytes in big endian. */
 export function frame(bytes: Uint8Array): Buffer {
   const framed = Buffer.allocUnsafe(header + bytes.length)
   framed.writeUInt32BE(bytes.length)
@@ -11,7 +11,7 @@ export function frame(bytes: Uint8Array): Buffer {
   return framed
 }
 
-/** Takes a stream in chunks of any size, and gives the frames that each completes. Nothing may follow `'too long'`. */
+/** Returns a parser that takes chunks of a stream and yields the completed frames. It must not be used after `'too long'`. */
 export function frameReader(longest: () => number): (chunk: Buffer) => Generator<Buffer | 'too long'> {
   const head = Buffer.alloc(header)
   let filling = head

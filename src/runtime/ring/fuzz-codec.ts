@@ -3,7 +3,7 @@ import { type Random, random } from '../../core/random.ts'
 import { List, type Rec, rec, setOf } from '../../core/value.ts'
 import type { Codec } from './codec.ts'
 
-/** What became of the datagrams that `fuzzCodec` threw at a codec. */
+/** How many of the datagrams the codec accepted and refused. */
 export interface FuzzResult {
   readonly accepted: number
   /** By reason. */
@@ -11,8 +11,8 @@ export interface FuzzResult {
 }
 
 /**
- * Throws `n` datagrams at a codec: random bytes, good messages, and good messages damaged in a few places. Throws when
- * the codec does, when a good message does not come back as it went, or when one that it accepts would not.
+ * Feeds `n` datagrams to a codec: random bytes, valid messages and mutated messages. Throws if the codec throws, or if a valid or
+ * accepted message does not survive a round trip.
  */
 export function fuzzCodec(codec: Codec, n: number, seed: number): FuzzResult {
   const r = random(seed)
@@ -51,7 +51,7 @@ function good(codec: Codec, r: Random): Uint8Array {
   return encoded.bytes
 }
 
-/** A few bytes changed to telling values, cut off, doubled or appended. */
+/** Applies a few mutations: boundary values, truncation, and duplicated, appended or deleted bytes. */
 function damaged(bytes: Uint8Array, r: Random): Uint8Array {
   let made = [...bytes]
   for (let i = r.between(1, 4); i > 0; i--) {
@@ -66,7 +66,7 @@ function damaged(bytes: Uint8Array, r: Random): Uint8Array {
   return Uint8Array.from(made)
 }
 
-/** Any message of `spec/evs.mu` with values that fit the wire, with the extremes among them. */
+/** Generates a random message of `spec/evs.mu` whose values fit the wire format, including extreme ones. */
 export function anyMessage(r: Random): Named {
   const u32 = () => r.pick([0, 1, r.between(0, 100), 0xffff_fffe])
   const aru = () => r.pick([-1, ...[u32()]])

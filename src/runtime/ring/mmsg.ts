@@ -1,6 +1,6 @@
 /** sendmmsg(2) and recvmmsg(2), which Node lacks, with the structs of Linux on 64 bits, little endian. */
 export interface Mmsg {
-  /** Each gives how many datagrams it took, or -1. Neither waits. */
+  /** `send` and `receive` return the number of datagrams transferred, or -1. Neither blocks. */
   readonly send: (fd: number, vector: Vector, count: number) => number
   readonly receive: (fd: number, vector: Vector) => number
   readonly vector: (slots: number, slotSize: number) => Vector
@@ -11,7 +11,7 @@ const MSG_DONTWAIT = 0x40
 const sizes = { header: 64, iovec: 16, name: 32 } as const
 const at = { name: 0, nameLength: 8, iov: 16, iovCount: 24, received: 56, iovLength: 8 } as const
 
-/** Nothing on another system, and where the optional package koffi is not installed. */
+/** Returns `undefined` on other platforms, or if the optional package koffi is not installed. */
 export async function loadMmsg(): Promise<Mmsg | undefined> {
   if (process.platform !== 'linux' || !['x64', 'arm64'].includes(process.arch)) return undefined
   try {
@@ -29,7 +29,7 @@ export async function loadMmsg(): Promise<Mmsg | undefined> {
   }
 }
 
-/** What is used of it. Its own types would make it a condition of the build. */
+/** The part of koffi that is used. Importing its own types would make the build depend on it. */
 interface Koffi {
   readonly load: (path: null) => { readonly func: (prototype: string) => (...given: unknown[]) => number }
   readonly address: (memory: Buffer) => bigint
@@ -68,7 +68,7 @@ export class Vector {
     this.#view.setUint32(this.#iovec(slot) + at.iovLength, datagram.length, true)
   }
 
-  /** A copy of what was received. */
+  /** Returns a copy of a received datagram. */
   datagram(slot: number): Buffer {
     const length = this.#view.getUint32(slot * sizes.header + at.received, true)
     const copy = Buffer.allocUnsafe(length)

@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 
-/** Looks up the host names of a nodelist. Of several addresses the first of the `preferred` family counts, else the first. */
+/** Resolves the host names of a nodelist. It takes the first address of the `preferred` family, or else the first address. */
 export async function resolveAddresses(
   nodes: readonly { readonly id: NodeId; readonly address: string }[],
   preferred?: 4 | 6,

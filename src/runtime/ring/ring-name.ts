@@ -1,6 +1,6 @@
 import type { RingId } from '../../formats/totem/bytes.ts'
 
-/** As corosync 3 writes it, everywhere: representative and sequence, both in hexadecimal. Other node ids are decimal. */
+/** Formats a ring id as corosync 3 does: representative and sequence, both in hexadecimal. Other node ids are decimal. */
 export function ringName({ rep, seq }: RingId): string {
   return `${rep.toString(16)}.${seq.toString(16)}`
 }
@@ -9,21 +9,21 @@ export function sameRing(one: RingId, other: RingId): boolean {
   return one.rep === other.rep && one.seq === other.seq
 }
 
-/** `1a.2c`; `undefined` when it names no ring. */
+/** Parses a ring id such as `1a.2c`. Returns `undefined` if it is invalid. */
 export function readRing(text: string): RingId | undefined {
   const [, rep, seq] = /^([0-9a-f]+)\.([0-9a-f]+)$/.exec(text) ?? []
   return ringOf(Number.parseInt(rep ?? '', 16), Number.parseInt(seq ?? '', 16))
 }
 
 /**
- * The ring in the name of a lineage. Applications keep these names, and nodes of several versions give them to processes
- * that compare them: the representative stays in decimal, as it was from the beginning.
+ * Formats the ring id in the name of a lineage. The representative is decimal, and must remain so: applications store these names, and
+ * compare names from nodes of different versions.
  */
 export function ringOfLineage({ rep, seq }: RingId): string {
   return `${rep}.${seq.toString(16)}`
 }
 
-/** `26.2c`, of node 26. */
+/** Parses a ring id such as `26.2c`, whose representative is node 26. */
 export function readRingOfLineage(text: string): RingId | undefined {
   const [, rep, seq] = /^([1-9]\d*)\.([0-9a-f]+)$/.exec(text) ?? []
   return ringOf(Number(rep), Number.parseInt(seq ?? '', 16))

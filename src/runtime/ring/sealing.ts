@@ -7,15 +7,15 @@ import { head, overhead, size, writeHead } from './envelope-bytes.ts'
 export const ciphers = { aes128: 16, aes192: 24, aes256: 32 } as const
 export type Cipher = keyof typeof ciphers
 
-/** One direction between two sessions, under one key. */
+/** Identifies one direction between two sessions, under one shared key. */
 export type Ends = Omit<Fields<Sealed>, 'counter'>
 
-/** AES-GCM for one direction, with a key of its own: by HKDF-SHA-256 from the shared one, the sessions and the nodes. */
+/** AES-GCM for one direction. Its key is derived by HKDF-SHA-256 from the shared key, the sessions and the node ids. */
 export interface Direction {
   readonly ends: Ends
-  /** A datagram. A counter is given once. */
+  /** Builds an encrypted datagram. A counter must never be reused. */
   readonly seal: (counter: number, bytes: Uint8Array) => Uint8Array
-  /** What is in a datagram of data; nothing, when it was not sealed in this direction, or changed since. */
+  /** Decrypts a data datagram. Returns `undefined` if it was modified, or encrypted for another direction. */
   readonly open: (datagram: Buffer) => Uint8Array | undefined
 }
 

@@ -22,7 +22,7 @@ function groupsOf(text: string): number[] {
   return groups.flatMap(group => [group >> 8, group & 255])
 }
 
-/** Written as Node writes the sender of a datagram. */
+/** Formats the address as Node formats the sender of a datagram. */
 export function addressIn(sockaddr: Buffer): string {
   if (sockaddr.readUInt16LE(0) === AF_INET) return sockaddr.subarray(4, 8).join('.')
   const address = sockaddr.toString('hex', 8, 24).replace(/(.{4})(?!$)/g, '$1:')

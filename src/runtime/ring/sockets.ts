@@ -5,23 +5,23 @@ import { type Counters, counters } from './counters.ts'
 import { type Datagrams, inBatches, oneByOne } from './datagrams.ts'
 import { loadMmsg } from './mmsg.ts'
 
-/** Which traffic with a node is cut: what we send, what we receive, or both. */
+/** Which traffic with a node is dropped: incoming, outgoing or both. */
 export type CutDirection = 'both' | 'in' | 'out'
 
-/** What all sockets of a node have in common. */
+/** The state that all sockets of a node share. */
 export interface Traffic {
-  /** A fault for tests: traffic with these nodes is dropped here. Added to what is cut already. */
+  /** Injects a fault for tests: drops the traffic with these nodes, in addition to earlier cuts. */
   readonly cut: (nodes: Iterable<NodeId>, direction: CutDirection) => void
   readonly heal: () => void
-  /** Datagrams and messages by what became of them: `sent`, `received`, and a reason for each that was dropped. */
+  /** Counts of datagrams and messages by outcome: `sent`, `received`, or the reason for dropping them. */
   readonly counters: Counters
-  /** The system took the last datagram that was to leave. */
+  /** Whether the kernel accepted the last outgoing datagram. */
   readonly up: () => boolean
   /** Resolves once everything sent before has been handed to the system. */
   readonly flush: () => Promise<void>
 }
 
-/** A bound socket, and where the nodes are that it reaches. All use one port. */
+/** A bound socket and the addresses of the nodes that it reaches. All nodes use the same port. */
 export interface Endpoint {
   /** Absent in a simulation. */
   readonly socket?: Socket | undefined
@@ -33,7 +33,7 @@ export interface Endpoint {
 export interface Outlet {
   readonly traffic: Traffic
   readonly launch: (over: Endpoint, to: NodeId, bytes: Uint8Array) => void
-  /** What comes from this node is to be dropped. */
+  /** Whether traffic from this node must be dropped. */
   readonly isCut: (from: NodeId) => boolean
 }
 
@@ -45,7 +45,6 @@ export function createOutlet(): Outlet {
   let idle: (() => void) | undefined
   let up = true
 
-  /** The system took a datagram, or did not. */
   function left(error: Error | null): void {
     up = !error
     count.count(error ? 'not sent' : 'sent')
@@ -89,7 +88,7 @@ export function endpoint(
   return { socket, datagrams, addresses, owners: new Map([...addresses].map(([node, address]) => [address, node])) }
 }
 
-/** Rejects with the system's reason when the address is not ours or the port is taken. `buffers` is a wish, in bytes. */
+/** Rejects if the address is not local or the port is in use. `buffers` is the requested socket buffer size, in bytes. */
 export async function bindEndpoint(
   self: NodeId,
   { port, addresses }: { readonly port: number; readonly addresses: Endpoint['addresses'] },
@@ -98,7 +97,7 @@ export async function bindEndpoint(
   const address = addresses.get(self)
   if (address === undefined) throw new Error(`node ${self} has no address`)
   const family = isIPv6(address) ? 6 : 4
-  // All addresses are numbers already: nothing is looked up, and a datagram leaves in the turn that sends it.
+  // All addresses are already numeric. Skipping the lookup lets a datagram leave in the same turn of the event loop.
   const lookup: SocketOptions['lookup'] = (host, _, found) => found(null, host, family)
   // Only Node knows which interface the zone of an address names.
   const mmsg = address.includes('%') ? undefined : await loadMmsg()
@@ -122,12 +121,12 @@ function bind(socket: Socket, port: number, address: string): Promise<void> {
   })
 }
 
-/** A join storm comes as a burst; the system may give less than is asked for, or nothing. */
+/** Large buffers absorb a burst of join messages. The kernel may grant less than is requested, or refuse. */
 function growBuffers(socket: Socket, bytes: number): void {
   try {
     socket.setRecvBufferSize(bytes)
     socket.setSendBufferSize(bytes)
   } catch {
-    // The default is enough to go on with.
+    // The node can run with the default size.
   }
 }

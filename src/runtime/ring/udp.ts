@@ -1,3 +1,8 @@
+/*
+ * The transports of the Totem ring. This file defines `Transport` and implements udpu; `knet/` implements knet. `codec.ts` encodes
+ * Totem messages, `envelope.ts` encrypts udpu, and `sockets.ts` sends datagrams. `tls/` connects booth members.
+ */
+
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Authkey } from './authkey.ts'
 import type { Codec } from './codec.ts'
@@ -10,10 +15,10 @@ export interface UdpOptions {
   readonly port: number
   /** IP addresses by node, this one included. All nodes use one port. */
   readonly addresses: ReadonlyMap<NodeId, string>
-  /** Datagrams from addresses that are no node's are dropped (corosync.conf(5), "block_unlisted_ips"). */
+  /** Whether datagrams from addresses outside the nodelist are dropped (corosync.conf(5), "block_unlisted_ips"). */
   readonly blockUnlisted: boolean
   readonly codec: Codec
-  /** Makes what seals and opens datagrams; without it they go as they are, as between nodes of corosync. */
+  /** Creates the encryption layer. Without it, datagrams are plain and compatible with corosync. */
   readonly envelope?: (greet: EnvelopeOptions['greet']) => Envelope
   /** Defers the node's messages to itself; `setImmediate` without it. */
   readonly soon?: (run: () => void) => void
@@ -23,9 +28,9 @@ export interface UdpOptions {
 
 export interface Transport extends Traffic {
   readonly send: (to: NodeId, message: Named) => void
-  /** Other keys and, over knet, the cipher that the configuration has now. */
+  /** Replaces the keys and, over knet, the cipher. */
   readonly rekey: (keys: readonly Authkey[], settings?: KnetSettings) => void
-  /** What knet has and udpu has not. */
+  /** Present only if the transport is knet. */
   readonly knet?: {
     readonly multicast: (to: readonly NodeId[], message: Named) => void
     readonly activateKey: () => void
@@ -37,7 +42,7 @@ export interface Transport extends Traffic {
     /** Binds the links that are new, or rejects with the system's reason. Nothing else changes before `commit`. */
     readonly prepare: (settings: KnetSettings) => Promise<Relinking>
   }
-  /** From now on these are the nodes, this one included. */
+  /** Replaces the list of nodes, which includes this one. */
   readonly readdress: (addresses: UdpOptions['addresses']) => void
   readonly close: () => Promise<void>
 }
@@ -47,10 +52,7 @@ export interface Relinking {
   readonly abandon: () => Promise<void>
 }
 
-/**
- * Binds this node's address and port and speaks with its peers. Resolves when bound; rejects with the system's reason
- * when the address is not ours or the port is taken.
- */
+/** Opens a udpu transport on this node's address and port. Rejects if the address is not local or the port is in use. */
 export async function openUdp(options: UdpOptions): Promise<Transport> {
   const bound = await bindEndpoint(options.self, options, 2 ** 20)
   const udpu = udpuOver(bound, createOutlet(), options)
@@ -64,7 +66,7 @@ export type Arrival = { readonly from: NodeId; readonly message: Named } | strin
 
 export interface Udpu extends Transport {
   readonly accept: (bytes: Uint8Array, source: string) => Arrival
-  /** Counts it, and delivers it if it is a message. */
+  /** Counts an arrival, and delivers it if it is a message. */
   readonly arrive: (arrival: Arrival) => void
 }
 
@@ -85,7 +87,7 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
     if (typeof opened === 'string') return opened
     const decoded = codec.decode(opened.bytes)
     if ('refused' in decoded) return decoded.refused
-    // On the wire anybody may claim any id; an address that is listed belongs to one node.
+    // A datagram can claim any id, so the claim must match the owner of its source address and the authenticated sender.
     for (const other of [owner, opened.from])
       if (other !== undefined && decoded.from !== undefined && other !== decoded.from)
         return 'sender is not who it says'
@@ -100,7 +102,7 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
     if (typeof accepted !== 'string') options.deliver(accepted.from, accepted.message)
   }
 
-  /** Our own messages do not leave the machine; they come back in their order, after the step that sent them. */
+  /** Delivers a node's messages to itself without the network, in order and after the step that sent them. */
   function loop(message: Named): void {
     own.push(message)
     if (own.length > 1) return
@@ -152,6 +154,6 @@ export interface LinkStatus {
   readonly up: boolean
   /** The largest IP packet, while it is up. */
   readonly mtu?: number
-  /** The peer speaks udpu here, which has no pings. */
+  /** The peer uses udpu on this link, so there are no pings. */
   readonly udpu?: true
 }

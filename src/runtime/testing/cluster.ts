@@ -6,7 +6,7 @@ import { configureNode, type MachineConfig } from '../control/configure.ts'
 /** Quick timers, in the proportions of corosync's. */
 const timers = { token: 1000, tokenRetransmit: 238, hold: 180, join: 50, consensus: 1200, merge: 200 }
 
-/** Nodes of a stack of Evs and Votequorum, one vote each; `more` by machine. */
+/** Configures the nodes of a stack with Evs and Votequorum, with one vote each. `more` overrides configurations by machine. */
 export function clusterOf(
   stack: Stack,
   ids: readonly NodeId[],

@@ -12,7 +12,7 @@ export interface Address {
 export interface AddressOptions {
   /** `host`, `host:port` or `[ipv6]:port` by node. A node that is left out is on 127.0.0.1. */
   readonly addresses?: Readonly<Record<NodeId, string>> | undefined
-  /** A node whose address has no port has this one plus its id. By default 7400. */
+  /** A node whose address has no port uses this port plus its id. The default is 7400. */
   readonly port?: number | undefined
   /** Where this node binds, if not at its own address: `0.0.0.0` in a container. */
   readonly listen?: string | undefined
@@ -25,7 +25,7 @@ export interface Places {
 
 const usualPort = 7400
 
-/** Names are looked up once, here. */
+/** Resolves and validates the addresses of all nodes. Host names are looked up only once. */
 export async function placeNodes(ids: readonly NodeId[], self: NodeId, options: AddressOptions): Promise<Places> {
   const { addresses: given = {}, port = usualPort } = options
   const stranger = Object.keys(given).find(id => !ids.includes(Number(id)))
@@ -62,7 +62,7 @@ function isLoopback({ host }: Address): boolean {
   return host === '::1' || host.startsWith('127.')
 }
 
-/** By `addressText`. */
+/** Maps the `addressText` of each node to its id. */
 export function ownersOf(addresses: Places['addresses']): ReadonlyMap<string, NodeId> {
   return new Map([...addresses].map(([id, address]) => [addressText(address), id]))
 }

@@ -18,7 +18,7 @@ export interface Network {
 export interface NetworkOptions extends Omit<TransportOptions, 'receive' | 'warn'> {
   readonly protocol: Protocol
   readonly codec: CheckedCodec
-  /** `false`: no machine takes such a message. */
+  /** Returns `false` if no machine receives this kind of message. */
   readonly deliver: (from: NodeId, message: Named) => boolean
 }
 
@@ -56,7 +56,7 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
   }
 }
 
-/** A message that can never be sent halts its node: no model expects that sending it again cannot help. */
+/** Encodes a message. A failure halts the node, because models assume that a retransmission can succeed. */
 export function encoded(codec: CheckedCodec, message: Named, most: number): Uint8Array {
   try {
     const bytes = codec.encode(message)

@@ -2,14 +2,14 @@ import type { Socket } from 'node:net'
 import type { NodeId } from '../../../core/machine.ts'
 import type { TransportOptions } from './transport.ts'
 
-/** Bytes that may wait for one peer. */
+/** The most bytes that may be queued for one peer. */
 const backlog = 16 * 2 ** 20
-/** Milliseconds that a message waits for a broken connection to come back: several attempts to connect. */
+/** How long a message waits for a broken connection to return. This covers several attempts to connect. */
 const patience = 2000
 
 /**
- * The connection with one other node, as `links stream` has it: nothing is lost unless a break is told. A model's nodes all
- * start at once, so messages wait for the first connection however long it takes.
+ * The connection to one peer, with the semantics of `links stream`: no message is lost unless a break is reported. All nodes of a
+ * model start at once, so messages wait indefinitely for the first connection.
  */
 export class Peer {
   socket: Socket | undefined
@@ -24,7 +24,7 @@ export class Peer {
     this.#options = options
   }
 
-  /** Messages wait for the first connection. */
+  /** Whether messages are waiting for the first connection. */
   get awaited(): boolean {
     return !this.#broken && this.#waiting.length > 0
   }
@@ -59,7 +59,7 @@ export class Peer {
     this.#options.lost(this.id)
   }
 
-  /** What is sent to a node that is down or cut off is lost. */
+  /** Drops messages that have waited too long for a broken connection. */
   expire(now: number): void {
     if (!this.#broken) return
     this.#waiting = this.#waiting.filter(({ since }) => now - since < patience)

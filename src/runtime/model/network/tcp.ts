@@ -7,17 +7,17 @@ import type { Address } from './addresses.ts'
 import { Peer } from './tcp-peer.ts'
 import { largest, type Transport, type TransportOptions } from './transport.ts'
 
-/** In milliseconds: between attempts to connect, between heartbeats, and for last words to leave. */
+/** The intervals between connection attempts and between heartbeats, and the time for queued messages to leave on closing. */
 const redial = 100
 const beat = 1000
 const linger = 1000
-/** A connection breaks after so many of our heartbeats without a byte from the other end. */
+/** A connection breaks after this many heartbeat intervals without a byte from the peer. */
 const mostSilent = 5
 const longestGreeting = 1024
-/** Connections beyond one for each peer. */
+/** The number of connections allowed beyond one for each node. */
 const spare = 64
 
-/** One connection for each two nodes; the higher id connects. Each end first says who it is and whom it expects. */
+/** Opens one connection for each pair of nodes; the higher id connects. Each end first sends its own id and the id it expects. */
 export async function openTcp(options: TransportOptions): Promise<Transport> {
   const mesh = new Mesh(options)
   const server = createServer(socket => mesh.accept(socket))
@@ -29,7 +29,7 @@ export async function openTcp(options: TransportOptions): Promise<Transport> {
   return {
     send: (to, bytes) => mesh.peers.get(to)?.send(frame(bytes)),
     close: async () => {
-      // A node may speak and end before it has met a peer that is up.
+      // A node may send and stop before it has connected to a running peer.
       for (let waited = 0; waited < linger && [...mesh.peers.values()].some(peer => peer.awaited); waited += redial)
         await sleep(redial)
       timers.forEach(clearInterval)
@@ -40,9 +40,9 @@ export async function openTcp(options: TransportOptions): Promise<Transport> {
 
 interface Connection {
   readonly socket: Socket
-  /** Whom we called, if we did. */
+  /** The peer that this node dialled, if the connection is outgoing. */
   readonly dialled: Peer | undefined
-  /** Once it has greeted. */
+  /** Set once the peer's greeting has arrived. */
   peer?: Peer
   silent: number
 }
@@ -108,7 +108,7 @@ class Mesh {
   #take(one: Connection, bytes: Buffer | 'too long'): void {
     if (!one.peer) this.#greeted(one, bytes === 'too long' ? Buffer.alloc(0) : bytes)
     else if (bytes === 'too long') this.#drop(one, `it sent a message of more than ${largest.tcp} bytes`)
-    // To go on behind a gap would break the promise of a stream.
+    // Continuing after a skipped message would violate the semantics of a stream.
     else if (!this.#options.receive(one.peer.id, bytes)) this.#drop(one, 'it sent a malformed message')
   }
 

@@ -9,27 +9,27 @@ export type Protocol = 'udp' | 'tcp'
 /** Carries bytes to other nodes. */
 export interface Transport {
   readonly send: (to: NodeId, bytes: Uint8Array) => void
-  /** What was sent before is handed to the system first. */
+  /** Hands all earlier messages to the kernel before closing. */
   readonly close: () => Promise<void>
 }
 
-/** No callback is called before the turn in which the transport was opened is over. */
+/** No callback runs during the turn of the event loop in which the transport is opened. */
 export interface TransportOptions extends Places {
   readonly self: NodeId
   readonly model: string
-  /** `false`: the bytes are no message. */
+  /** Returns `false` if the bytes are not a valid message. */
   readonly receive: (from: NodeId, bytes: Uint8Array) => boolean
   /** A connection broke. */
   readonly lost: (peer: NodeId) => void
   readonly log: (text: string) => void
-  /** For what strangers can cause as often as they like. `topic` is one of a fixed few. */
+  /** Logs a rate-limited warning. `topic` must come from a small fixed set. */
   readonly warn: (topic: string, text: string) => void
 }
 
-/** The bytes of one message. */
+/** The size limit of one message, in bytes. */
 export const largest: Readonly<Record<Protocol, number>> = { udp: 65_507, tcp: largestMessage }
 
-/** UDP loses messages, so it is only for protocols that were checked with loss. What is late counts as lost. */
+/** Selects the protocol. UDP loses messages, so it is the default only for models with loss, bounded delay or views. */
 export function protocolOf(world: TWorld, wanted?: Protocol): Protocol {
   if (wanted !== undefined && !Object.hasOwn(largest, wanted)) throw new SetupError(`unknown transport ${wanted}`)
   if (world.transport !== 'stream') return wanted ?? (world.lossy > 0 || world.delay || world.views ? 'udp' : 'tcp')

@@ -4,7 +4,7 @@ import { isIPv6 } from 'node:net'
 import { type Address, addressText, ownersOf } from './addresses.ts'
 import type { Transport, TransportOptions } from './transport.ts'
 
-/** A datagram is one message and nothing else. Its source address says whose it is. */
+/** Each datagram holds exactly one message. Its source address identifies the sender. */
 export async function openUdp({ addresses, listen, receive, warn }: TransportOptions): Promise<Transport> {
   const socket = createSocket(isIPv6(listen.host) ? 'udp6' : 'udp4')
   const close = () => new Promise<void>(resolve => socket.close(resolve))

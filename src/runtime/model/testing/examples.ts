@@ -2,7 +2,7 @@ import path from 'node:path'
 import { packageRoot } from '../../../specs/load.ts'
 import { loadModel, type Model, type ModelOptions } from '../model.ts'
 
-/** Small protocols, each right in one model and wrong in others. */
+/** The folder of small example protocols. Each is correct in one model and faulty in others. */
 export const spec = path.join(packageRoot(), 'src/runtime/model/testing/spec')
 
 export function example(name: string, options: ModelOptions = {}): Promise<Model> {

@@ -24,12 +24,12 @@ export interface HandleOptions {
   readonly settings: KnetSettings
   readonly secrets: Secrets
   readonly clock: Clock
-  /** Never calls back before it returns. */
+  /** Sends a datagram. It never calls the handle synchronously. */
   readonly launch: (link: number, to: NodeId, datagram: Uint8Array) => void
   readonly log: Log
 }
 
-/** Why a datagram brings no message. The first three did all that they came for. */
+/** Why a datagram yields no message. The first three are normal operation, not errors. */
 export type NoMessage =
   | 'heartbeat'
   | 'MTU probe'
@@ -50,19 +50,19 @@ const discards: Readonly<Record<spec.Discard, NoMessage>> = {
   Unreachable: 'link not up',
 }
 
-// What comes with every message: their makers at hand.
+// Record constructors are prepared once, because every message needs them.
 const pathOf = maker<spec.Path>('peer', 'link')
 const gotData = maker<spec.GotData>('kind', 'path', 'seq')
 const submit = maker<spec.Submit>('kind', 'receivers')
 
-/** One node's end of knet, without sockets: messages to datagrams and back. Every decision is made in spec/knet.mu. */
+/** A knet handle without sockets: it converts messages to datagrams and back. spec/knet.mu makes every decision. */
 export class Handle {
   readonly machines: Machines
   readonly #options: HandleOptions
   readonly #keyring: Keyring
   #settings: KnetSettings
   #families: ReadonlyMap<number, 4 | 6>
-  /** What path MTU discovery last found, by the name of the path. */
+  /** The last result of path MTU discovery, by the name of the path. */
   readonly #found = new Map<string, number>()
   readonly #fragments = new Map<NodeId, ReturnType<typeof reassembly>>()
 
@@ -75,7 +75,7 @@ export class Handle {
     this.machines = createMachines(self, settings, clock, said => this.#perform(said))
   }
 
-  /** Gives those of the receivers that have to be sent the message over udpu. */
+  /** Sends a message over knet. Returns the receivers to which the caller must send it over udpu. */
   send(receivers: readonly NodeId[], message: Uint8Array, broadcast: boolean): readonly NodeId[] {
     let overUdpu: readonly NodeId[] = []
     for (const said of this.machines.ask(submit({ kind: 'Submit', receivers: setOf(receivers) }))) {
@@ -87,7 +87,7 @@ export class Handle {
     return overUdpu
   }
 
-  /** A datagram that came over this link from the address that `peer` has there. */
+  /** Processes a datagram that arrived on this link from the address of `peer`. */
   receive(link: number, peer: NodeId, datagram: Uint8Array): Uint8Array | NoMessage {
     const opened = this.#keyring.open(datagram)
     if (!opened) return this.#sealerFor(peer).hash === 'none' ? 'no frame of knet' : 'not authentic'
@@ -101,7 +101,7 @@ export class Handle {
     return 'time' in frame ? this.#heartbeat(path, frame) : this.#probe(path, frame)
   }
 
-  /** Whether a message that this peer sent over udpu counts. */
+  /** Whether a message that this peer sent over udpu is accepted. */
   admitsUdpu(peer: NodeId): boolean {
     const known = this.speaksUdpu(peer)
     const admitted = this.machines
@@ -116,7 +116,7 @@ export class Handle {
     return this.machines.links().udpu.has(peer)
   }
 
-  /** The largest IP packet of a link; nothing while it is down. */
+  /** The size of the largest IP packet on a link, or `undefined` while the link is down. */
   mtu(peer: NodeId, link: number): number | undefined {
     return this.machines.sizes().mtu.get(pathOf({ peer, link }))
   }
@@ -128,7 +128,7 @@ export class Handle {
     return bytes === undefined ? 0 : dataMtu(this.#sealerFor(peer), bytes, this.#family(path))
   }
 
-  /** Other links, options or nodes. Keys are not its concern. */
+  /** Applies new links, options and nodes. It does not change the keys. */
   relink(settings: KnetSettings, nodes: Iterable<NodeId>): void {
     this.#settings = settings
     this.#families = familiesOf(this.#options.self, settings)
@@ -149,7 +149,7 @@ export class Handle {
     this.#tell(rec({ kind: 'KeyActivated' }))
   }
 
-  /** Paths that are alike, as they nearly always are, are sent the very same datagrams. */
+  /** Consecutive paths with the same key and MTU, which is the usual case, share their encrypted datagrams. */
   #carry({ seq, paths }: spec.Carry, message: Uint8Array, broadcast: boolean): void {
     const { self: node, launch } = this.#options
     const { compression, payload } = compress(this.#settings.compression, message)
@@ -192,14 +192,14 @@ export class Handle {
     return 'MTU probe'
   }
 
-  /** A cipher makes whole blocks, so the probe for so many bytes may be a little smaller. */
+  /** A cipher produces whole blocks, so a probe may be slightly smaller than `bytes`. */
   #probeOf(path: spec.Path, bytes: number): { readonly length: number; readonly size: number } {
     const [sealer, family] = [this.#sealerFor(path.peer), this.#family(path)]
     const length = largestFrame(sealer, bytes, family)
     return { length, size: wireSize(sealer, length, family) }
   }
 
-  /** Gives why the machines discard it, if they do. A pong repeats the bytes of its `ping`. */
+  /** Sends a signal to the machines and performs their output. Returns their reason for a discard. A pong echoes `ping`. */
   #tell(signal: Named, ping?: Ping): NoMessage | undefined {
     for (const said of this.machines.ask(signal)) {
       if (said.kind === 'Discarded') return discards[said.reason]

@@ -4,12 +4,12 @@ import type { Frame } from '../../../formats/knet/frame.ts'
 import type { Authkey } from '../authkey.ts'
 import type { KnetSettings } from './settings.ts'
 
-/** The generations of key, cipher and hash that `Rekeying` of spec/knet.mu speaks of by number. */
+/** The generations of key, cipher and hash. `Rekeying` of spec/knet.mu refers to them by number. */
 export interface Keyring {
   /** Adds a generation, unless the newest is the same. */
   readonly load: (secrets: Secrets) => boolean
   readonly sealerOf: (generation: number) => Sealer
-  /** With the newest generation that opens it. */
+  /** Decrypts a datagram with the first generation that accepts it: the newest first, and those without a hash last. */
   readonly open: (datagram: Uint8Array) => { readonly frame: Frame; readonly generation: number } | undefined
   /** Forgets all but the newest. */
   readonly retire: () => void
@@ -17,7 +17,7 @@ export interface Keyring {
 
 export interface Secrets {
   readonly crypto: Crypto
-  /** The first to seal with, all to open with. */
+  /** The first key encrypts, and all keys decrypt. */
   readonly keys: readonly Uint8Array[]
 }
 
@@ -34,7 +34,7 @@ export function createKeyring(first: Secrets): Keyring {
     load: secrets => {
       if (isDeepStrictEqual(secrets, newest.secrets)) return false
       newest = generationOf(newest.generation + 1, secrets)
-      // One without a hash goes last: it would take a signature for payload.
+      // A generation without a hash is tried last, because it would mistake a signature for payload.
       all = [newest, ...all].sort((a, b) => Number(a.plain) - Number(b.plain))
       return true
     },

@@ -2,13 +2,13 @@ import type { NodeId } from '../../../core/machine.ts'
 import { bindEndpoint, type Endpoint, endpoint } from '../sockets.ts'
 import { forEachLink, type KnetSettings, type Log } from './settings.ts'
 
-/** As libknet has them: one visit of the token may bring more than a megabyte. */
+/** The socket buffer size of libknet. One visit of the token may bring more than a megabyte. */
 const buffers = 8 * 2 ** 20
 
-/** By link. */
+/** The endpoints by link number. */
 export type Ends = Map<number, Endpoint>
 
-/** Binds these links. Rejects, with all of them closed again, when one that is not `optional` cannot be bound. */
+/** Binds these links. If a link that is not `optional` cannot be bound, closes all of them and rejects. */
 export async function bindLinks(
   self: NodeId,
   links: KnetSettings['links'],
@@ -35,7 +35,7 @@ export async function closeLinks(ends: Ends): Promise<void> {
   await Promise.all([...ends.values()].map(end => end.datagrams.close()))
 }
 
-/** Gives each link the addresses of just these nodes. One that is spoken with keeps those that it has. */
+/** Restricts each link's addresses to these nodes, and adds missing ones. A node that has an address on a link keeps it. */
 export function addressLinks(ends: Ends, { links }: KnetSettings, nodes: Endpoint['addresses']): void {
   for (const [link, end] of ends) {
     const listed = links.find(one => one.link === link)?.addresses ?? []

@@ -7,7 +7,7 @@ import { createHost } from '../../host/host.ts'
 import type { Ports } from '../../host/ports.ts'
 import { type KnetSettings, linkOptions } from './settings.ts'
 
-/** What the machines say to their host. */
+/** The signals that the machines emit to their host. */
 export type Said =
   | spec.Carry
   | spec.Accepted
@@ -22,23 +22,23 @@ export type Said =
   | spec.MtuChanged
   | spec.KeysRetired
 
-/** The stack of spec/knet.mu, running. */
+/** A running stack of spec/knet.mu. */
 export interface Machines {
   readonly start: () => void
-  /** One step, and what was said in it. */
+  /** Runs one step, and returns the signals that it emitted. */
   readonly ask: (signal: Named) => readonly Said[]
   readonly links: () => ReturnType<typeof Links.initial>
   readonly sizes: () => ReturnType<typeof PathMtu.initial>
   readonly keys: () => ReturnType<typeof Rekeying.initial>
-  /** From now on these are the links and the nodes. */
+  /** Replaces the links and the nodes. */
   readonly relink: (settings: KnetSettings, nodes: Iterable<NodeId>) => void
   readonly stop: () => void
 }
 
-/** `now` goes on over restarts of the process. */
+/** `now` must be monotonic across restarts of the process. */
 export type Clock = Pick<Ports, 'now' | 'after'>
 
-/** `perform` hears what is said at the start, on timers and after `relink`. */
+/** `perform` receives the signals emitted outside `ask`: at the start, on timers and in `relink`. */
 export function createMachines(
   self: NodeId,
   settings: KnetSettings,

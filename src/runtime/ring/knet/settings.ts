@@ -15,25 +15,25 @@ export interface LinkSettings extends Omit<LinkConf, 'addresses'> {
   readonly addresses: ReadonlyMap<NodeId, string>
 }
 
-/** Why nodes speak udpu although their file says knet. */
+/** The reason why nodes use udpu although their configuration selects knet, if there is one. */
 export function againstKnet({ crypto, links }: KnetConf): string | undefined {
   if (crypto.cipher !== 'none' && crypto.hash === 'none') return 'knet requires a crypto_hash with a crypto_cipher'
   return links[0]?.sctp ? 'Muster does not support SCTP' : undefined
 }
 
-/** Nothing, where the nodes of this file speak udpu. */
+/** The knet configuration, or `undefined` if the nodes use udpu. */
 export function spokenKnet({ knet }: CorosyncConf): KnetConf | undefined {
   return knet && againstKnet(knet) === undefined ? knet : undefined
 }
 
 export type Log = (event: string, text: string) => void
 
-/** A node starts without any link but the first. */
+/** Returns a predicate for the links that a node can start without: all but the first. */
 export function furtherLinks({ links }: KnetConf | KnetSettings): (link: number) => boolean {
   return link => link !== links[0]?.link
 }
 
-/** An `optional` link that cannot be had is logged and left out; any other throws. */
+/** Calls `make` for each link. If it fails, an `optional` link is logged and skipped, and any other link throws. */
 export async function forEachLink<Link extends { readonly link: number }, Made>(
   links: readonly Link[],
   optional: (link: number) => boolean,
@@ -67,9 +67,9 @@ export async function resolveKnet(knet: KnetConf, log: Log, optional = furtherLi
 
 export const familyOf = (address: string | undefined): 4 | 6 => (isIPv6(address ?? '') ? 6 : 4)
 
-/** What every path carries (RFC 791, RFC 8200). */
+/** The MTU that every path is assumed to support (RFC 791, RFC 8200). */
 const leastMtu = { 4: 576, 6: 1280 }
-/** libknet looks at its timers no more often, so shorter ones in a file were never in effect. */
+/** libknet checks its timers at this interval, so shorter configured values never took effect. */
 const shortest = 200
 
 /** `map<int, LinkOptions>` of spec/knet.mu. */

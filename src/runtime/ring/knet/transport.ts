@@ -10,23 +10,23 @@ import { addressLinks, bindLinks, closeLinks, type Ends } from './link-sockets.t
 import type { Clock } from './machines.ts'
 import { furtherLinks, type KnetSettings, type Log } from './settings.ts'
 
-/** What is of `UdpOptions` is for peers that speak udpu on link 0. */
+/** The inherited `UdpOptions` apply to peers that use udpu on link 0. */
 export interface KnetOptions extends UdpOptions {
   readonly settings: KnetSettings
   readonly keys: readonly Authkey[]
   readonly log: Log
-  /** Some peer speaks udpu now, or none does any more. */
+  /** Called when the first peer starts to use udpu, and when the last one stops. */
   readonly onUdpu: (any: boolean) => void
 }
 
 const clock: Clock = {
   // The clock that libknet stamps its pings with.
   now: () => Number(process.hrtime.bigint()) / 1e6,
-  // After a long step, pongs that wait in the socket are read before their timeout is.
+  // After a long step, pongs that wait in the socket are read before their timeout fires.
   after: (ms, fire) => after(ms, () => setImmediate(fire)),
 }
 
-/** Binds one socket for each link, and speaks Totem over knet. Rejects with the system's reason when the first cannot be bound. */
+/** Binds one socket for each link, and carries Totem over knet. Rejects if the first link cannot be bound. */
 export async function openKnet(options: KnetOptions): Promise<Transport> {
   const { self, settings, log } = options
   return connect(await bindLinks(self, settings.links, furtherLinks(settings), log), options)
@@ -62,7 +62,7 @@ function connect(ends: Ends, options: KnetOptions): Transport {
     for (const peer of handle.send(peers, bytes, broadcast)) if (udpuAllowed()) udpu.send(peer, message)
   }
 
-  /** udpu is no way around encryption that a reload has turned on. */
+  /** udpu must not bypass encryption that a reload has turned on. */
   const udpuAllowed = () => options.envelope !== undefined || crypto.hash === 'none'
 
   function accept(link: number, datagram: Uint8Array, source: string): Arrival {
@@ -107,7 +107,7 @@ function connect(ends: Ends, options: KnetOptions): Transport {
     socket?.on('error', () => count('socket error'))
   }
 
-  /** A link that the node has run without so far is tried again, and is no reason to refuse. */
+  /** A configured link that could not be bound earlier is tried again. Another failure rejects the reload only if no bound link would remain. */
   async function prepare(next: KnetSettings): Promise<Relinking> {
     const missing = next.links.filter(one => !ends.has(one.link))
     const known = (link: number) => missing.length < next.links.length && settings.links.some(one => one.link === link)
@@ -156,7 +156,7 @@ function connect(ends: Ends, options: KnetOptions): Transport {
   }
 }
 
-/** For udpu, which shares a socket that a reload may close. */
+/** Lets udpu send over the current socket of link 0, which a reload may close. */
 function overLink0(ends: Ends): Datagrams {
   return {
     send: (datagram, address, left) => {
@@ -188,7 +188,7 @@ function linksOf(self: NodeId, ends: Ends, handle: Handle): LinkStatus[] {
   )
 }
 
-/** Over knet a Totem header names its one receiver here, or has 0. Over udpu the field means nothing. */
+/** The offset of `target_nodeid` in a Totem header. Over knet it names the one receiver, or is 0. udpu ignores it. */
 const targetAt = 9
 
 function targeted(packet: Uint8Array, node: NodeId): Uint8Array {

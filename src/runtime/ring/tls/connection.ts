@@ -4,7 +4,7 @@ import { countGarbage } from '../../host/garbage.ts'
 import { frame, frameReader, heartbeat } from '../frames.ts'
 import { type Channel, channels, largestMessage } from './links.ts'
 
-/** A connection breaks after so many of our heartbeats without a byte from the other end. */
+/** A connection breaks after this many heartbeat intervals without a byte from the peer. */
 export const mostSilent = 5
 /** Unsent bytes beyond which messages are dropped. */
 const backlog = largestMessage
@@ -21,7 +21,7 @@ export class Connection {
   readonly socket: TLSSocket
   readonly member: NodeId
   readonly outgoing: boolean
-  /** Which process of that member, once it has greeted. */
+  /** The id of the member's process, once its greeting has arrived. */
   process: string | undefined
   silent = 0
 

@@ -41,13 +41,13 @@ export function readCredentials(options: Members & Pick<LinkOptions, 'folder' | 
   return { certificate, file, context: { ca: ca.pem, cert: pem, key: key.pem, minVersion: 'TLSv1.3', secureOptions } }
 }
 
-/** Why the certificate is not valid at that time. */
+/** The reason why the certificate is not valid at this time, if there is one. */
 export function outOfDate({ validFrom, validTo }: X509Certificate, wall: number): string | undefined {
   if (wall > Date.parse(validTo)) return `expired on ${validTo}`
   return wall < Date.parse(validFrom) ? `is not valid before ${validFrom}, or the clock is wrong` : undefined
 }
 
-/** The member at the other end of a completed handshake, or why it is refused. `code` is one of a fixed few. */
+/** Returns the member at the other end of a completed handshake, or why it is refused. `code` comes from a small fixed set. */
 export function authenticate(
   socket: TLSSocket,
   members: Members,

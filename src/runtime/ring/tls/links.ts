@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/machine.ts'
 export const channels = ['ticket', 'configuration'] as const
 export type Channel = (typeof channels)[number]
 
-/** Bytes of one message. */
+/** The size limit of one message, in bytes. */
 export const largestMessage: number = 4 * 2 ** 20
 
 export interface TlsSettings {
@@ -28,7 +28,7 @@ export interface LinkOptions extends TlsSettings {
 
 /** Messages between members. They may be lost, delayed or reordered, but not read, forged or replayed by others. */
 export interface Links {
-  /** To every connected process of that member. Never waits, and never calls back before it returns. */
+  /** Sends to every connected process of that member. It never blocks, and never calls back synchronously. */
   readonly send: (to: NodeId, channel: Channel, bytes: Uint8Array) => void
   readonly connected: (member: NodeId) => boolean
   /** Reads the certificates again, for new connections. Returns the reason if it keeps the old ones. */

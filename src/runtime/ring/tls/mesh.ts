@@ -10,9 +10,9 @@ import { authenticate, type Credentials, outOfDate, readCredentials } from './cr
 import type { Channel, LinkOptions, Links } from './links.ts'
 
 const mostPerMember = 16
-/** Sockets beside those of members. OpenSSL holds about 100 kB for each. */
+/** The number of sockets allowed beyond those of members. OpenSSL holds about 100 kB for each. */
 const spareSockets = 64
-/** Messages that wait for a connection with one member, for one heartbeat at most. */
+/** The most messages that wait for a connection to one member. They wait for at most one heartbeat interval. */
 const mostWaiting = 256
 const [hour, month] = [3_600_000, 30 * 86_400_000]
 
@@ -32,7 +32,7 @@ class Mesh implements Links {
   readonly #warn: Warn
   readonly #server: Server
   readonly #process = randomUUID()
-  /** Also those that are still in the handshake. */
+  /** All sockets, including those that are still in the handshake. */
   readonly #sockets = new Set<Socket>()
   readonly #connections = new Set<Connection>()
   readonly #waiting = new Map<NodeId, { readonly since: number; readonly bytes: Uint8Array }[]>()
@@ -46,7 +46,7 @@ class Mesh implements Links {
     this.#clock = clock
     this.#warn = sparing(options.log, clock)
     this.#credentials = readCredentials(options)
-    // `#admit` refuses in Node's place, which would not say why.
+    // `#admit` checks the certificate instead of Node, which would not report the reason for a refusal.
     const checks = { requestCert: true, rejectUnauthorized: false, handshakeTimeout: mostSilent * options.beat }
     this.#server = createServer({ ...this.#credentials.context, ...checks }, socket => this.#admit(socket))
   }
@@ -74,7 +74,7 @@ class Mesh implements Links {
   }
 
   send(to: NodeId, channel: Channel, bytes: Uint8Array): void {
-    // Where there is a choice, a renewal avoids a connection that has gone quiet, and does not queue behind a configuration.
+    // Prefer a connection that is not silent. Tickets and configurations prefer different ones, so that renewals do not queue.
     const rank = (one: Connection): number => (one.silent > 2 ? 0 : one.outgoing === (channel === 'ticket') ? 2 : 1)
     const ranked = this.#with(to).sort((a, b) => rank(a) - rank(b))
     for (const one of new Map(ranked.map(one => [one.process, one])).values())
@@ -124,7 +124,7 @@ class Mesh implements Links {
     const host = this.#name(member)
     const { port, beat } = this.#options
     const checks = { rejectUnauthorized: false, checkServerIdentity: (): undefined => undefined }
-    // From the member's address, which firewalls and the other end's log know, rather than from that of its node.
+    // Connect from the member's address, which firewalls and the peer's log know, rather than from the address of its node.
     const own = this.#name(this.#options.self)
     const source = isIP(own) === isIP(host) && { localAddress: own }
     const socket = connect({ host, port, ...source, ...this.#credentials.context, ...checks })
@@ -220,7 +220,7 @@ class Mesh implements Links {
   }
 }
 
-/** OpenSSL's messages have its source positions, too. */
+/** Prefers `reason`, because OpenSSL's messages also contain source positions. */
 function causeOf(error: Error & { readonly reason?: string }): string {
   return error.reason ?? error.message
 }

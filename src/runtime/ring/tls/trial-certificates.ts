@@ -5,7 +5,7 @@ import { isIP } from 'node:net'
 import path from 'node:path'
 
 export interface Subject {
-  /** Its folder. */
+  /** The name of the subject's folder. */
   readonly name: string
   /** IP addresses or host names. */
   readonly addresses: readonly string[]
