@@ -63,7 +63,7 @@ describe('a configuration', () => {
   ])('with %j has the tie-breaker %s', (quorum, tieBreaker) => {
     expect(key(config(conf(quorum), 'Votequorum').tieBreaker)).toBe(tieBreaker)
   })
-  test('tells what is not given from what is off', () => {
+  test('distinguishes an unset option from a disabled one', () => {
     expect(config(conf(''), 'Votequorum')).toMatchObject({ waitForAll: null, expectedVotes: null })
     expect(config(conf('wait_for_all: 0\nexpected_votes: 5'), 'Votequorum')).toMatchObject({
       waitForAll: false,
@@ -84,7 +84,7 @@ describe('a configuration', () => {
     ['allow_downscale: 1\ndevice {\nmodel: net\n}', 'allow_downscale'],
     ['expected_votes: 5\ndevice {\nmodel: net\n}', 'device.votes'],
     ['expected_votes: 5\ndevice {\nmodel: net\nvotes: 4\n}', 'device.votes is too high'],
-  ])('that votequorum does not take is refused in its own words: %j', (quorum, word) => {
+  ])('that votequorum rejects is refused with its reason: %j', (quorum, word) => {
     expect(configureFromConf(conf(quorum), corosync, 1)).toEqual({ refused: [expect.stringContaining(word)] })
   })
   test('of a device beside a tie-breaker that is off is taken', () => {
@@ -96,7 +96,7 @@ describe('a configuration', () => {
   })
 })
 
-test('options that the machines do not have are warned of where they stand', () => {
+test('unsupported options give a warning at their line', () => {
   const found = leftOut(conf('allow_downscale: 1\ndevice {\nmodel: net\n}', 'heartbeat_failures_allowed: 1'))
   expect(found.map(one => [one.code, one.span.line, one.severity])).toEqual([
     ['CF022', 24, 'warning'],

@@ -175,7 +175,7 @@ describe('a request', () => {
     ['{"do":"resources-standby","node":2,"on":true}', 33],
     ['{"do":"resources-standby","node":"b"}', 0],
     ['{"do":"resources-ticket","ticket":"t","granted":"yes"}', 48],
-  ])('%s is answered with an error at its place', (line, offset) => {
+  ])('%s is answered with an error and its offset', (line, offset) => {
     expect(readRequest(line)).toEqual({ error: expect.any(String), offset })
   })
   test('of sixty thousand brackets gets an answer, and soon', () => {
@@ -184,7 +184,7 @@ describe('a request', () => {
     expect(readRequest(`{"do":${'['.repeat(30_000)}${']'.repeat(30_000)}}`)).toHaveProperty('error')
     expect(performance.now() - began).toBeLessThan(1000)
   })
-  test('about resources is taken whole, or refused at what is wrong', () => {
+  test('about resources is accepted whole, or refused at the invalid field', () => {
     const verbs = ['resources-configure', 'resources-cleanup', 'resources-standby', 'resources-ticket']
     const value = fc.oneof(fc.string(), fc.boolean(), fc.constant(null), fc.nat())
     const names = ['cib', 'resource', 'node', 'on', 'ticket', 'granted']
@@ -211,7 +211,7 @@ describe('a request', () => {
   })
 })
 
-/** What comes back for these bytes, until the other side hangs up or `lines` have come. */
+/** Sends these bytes, and returns the response once the server closes the connection or `lines` lines have arrived. */
 function talk(socket: string, bytes: string, lines: number): Promise<string[]> {
   return new Promise((resolve, reject) => {
     const client = createConnection(socket, () => client.write(bytes))
@@ -226,7 +226,7 @@ function talk(socket: string, bytes: string, lines: number): Promise<string[]> {
 }
 
 describe('a control socket', () => {
-  test('tells a client that reads nothing that it is slow, drops it, and says that it is gone', async () => {
+  test('warns a client that does not read, drops it, and reports the disconnection', async () => {
     const socket = fresh()
     const gone: number[] = []
     const control = await openControl(socket, { answer: (_, client) => ({ client }), gone: one => gone.push(one) })
@@ -322,7 +322,7 @@ describe('a control socket', () => {
       '{"got":"heal"}',
     ])
   })
-  test('tells whoever follows every line, until it closes', async () => {
+  test('sends every line to a following client, until it closes', async () => {
     const socket = fresh()
     const control = await openControl(socket, served())
     const told: Json[] = []
@@ -334,7 +334,7 @@ describe('a control socket', () => {
     expect(told).toEqual([{}, { i: 0 }, { i: 1 }, { i: 2 }])
     await expect(follow(path.join(folder, 'nobody'), { do: 'watch' }, () => undefined)).rejects.toThrow(/ENOENT/)
   })
-  test('hangs up on a line without end', async () => {
+  test('closes the connection on a line that exceeds the limit', async () => {
     const socket = fresh()
     open.push(await openControl(socket, served()))
     const [answer] = await talk(socket, 'x'.repeat(25 * 2 ** 20), 1)
@@ -347,7 +347,7 @@ describe('a control socket', () => {
     await expect(openControl(socket, served())).rejects.toThrow(/a node is already running here/)
     expect(await ask(socket, { do: 'status' })).toEqual({})
   })
-  test('goes when it is closed, clients that say nothing included', async () => {
+  test('is removed when it is closed, even with idle clients', async () => {
     const socket = fresh()
     const control = await openControl(socket, served())
     const idle = createConnection(socket)
@@ -355,7 +355,7 @@ describe('a control socket', () => {
     await control.close()
     expect(existsSync(socket)).toBe(false)
   })
-  test('has a path that fits, or says that it does not', async () => {
+  test('refuses a path that is too long', async () => {
     await expect(openControl(path.join(folder, 'x'.repeat(120)), served())).rejects.toThrow(/longer than the 107 bytes/)
     await expect(ask(path.join(folder, 'nobody'), { do: 'status' })).rejects.toThrow(/ENOENT/)
   })

@@ -54,7 +54,7 @@ function pieces(bytes: Buffer, sizes: readonly number[]): Buffer[] {
   return cut
 }
 
-/** Writes frames to somebody who is done with them now and then: as they are then, and in the end. */
+/** Writes frames to a sink that sometimes releases its buffers. Returns the bytes as written, and as they are at the end. */
 function written(done: readonly boolean[]) {
   const copied: Buffer[] = []
   let calls = 0
@@ -69,7 +69,7 @@ function written(done: readonly boolean[]) {
   return { writer, bytes: () => Buffer.concat([...copied, ...held]) }
 }
 
-/** What each frame is read as, with these pieces coming one after another. */
+/** Parses the frames from these consecutive pieces. */
 function read<T>(inbox: Inbox, cut: readonly Buffer[], as: (frame: Frame) => T): T[] {
   const got: T[] = []
   for (const [i, piece] of cut.entries()) {
@@ -156,7 +156,7 @@ describe('frames', () => {
     const [again] = read(new Inbox(), [Buffer.concat(apart)], readFrame)
     expect(again && 'bodies' in again && again.bodies.join() === [...bodies, 'x', 'y'].join()).toBe(true)
   })
-  test('take memory by what came, not by what they announce', () => {
+  test('allocate memory for the bytes received, not for the announced length', () => {
     const inbox = new Inbox()
     const before = process.memoryUsage().arrayBuffers
     for (const byte of u32(0xffff_ffff)) inbox.push(Buffer.of(byte))
@@ -166,7 +166,7 @@ describe('frames', () => {
   })
 })
 
-/** Connects, asks for frames, and says these bytes. `frames` are the texts that came back. */
+/** Connects, switches to frames, and sends these bytes. `frames` holds the texts received. */
 function speak(socket: string, ...said: readonly Uint8Array[]) {
   const client = createConnection(socket, () =>
     client.write(Buffer.concat([Buffer.from('{"do":"frames"}\n'), ...said])),
@@ -193,7 +193,7 @@ function listen(client: Socket) {
   return { frames, closed, greeting: () => greeting }
 }
 
-describe('a node that is spoken to in frames', () => {
+describe('a node whose client uses frames', () => {
   test('answers the line that asks for them as a line, and what follows in frames', async () => {
     const { socket } = await serve(request => ({ ...request }) as unknown as Json)
     const one = speak(
@@ -212,7 +212,7 @@ describe('a node that is spoken to in frames', () => {
     ])
     one.client.destroy()
   })
-  test('answers what is malformed at its place, and goes on', async () => {
+  test('answers a malformed frame with its offset, and continues', async () => {
     const { socket } = await serve(request => ({ taken: 'bodies' in request ? request.bodies.length : -1 }))
     const many = (n: number) => send(...Array<string>(n).fill(''))
     const odd: readonly [Buffer, Json][] = [
@@ -300,7 +300,7 @@ describe('a node that is spoken to in frames', () => {
 
 describe('deliveries', () => {
   const given = { group: 'caf\u00c3\u00a9', node: 7, pid: 0xffff_ffff, parts: ['a\n', '\u00ff'] }
-  test('reach each client as it speaks, and the line is asked for by those who speak in lines alone', async () => {
+  test('reach each client in its encoding, and the line is built only for clients that use lines', async () => {
     const { socket, control } = await serve()
     const line = vi.fn(() => '{"event":"deliver"}')
     const framedOne = speak(socket, textFrame('{"do":"status"}'))

@@ -46,12 +46,12 @@ describe('the text of metrics', () => {
         'muster_starts_total 3',
       ]),
     )
-    // A member that has not said what it brings has no sample, and a ring that nothing leaves by is faulty.
+    // A member that has not announced its votes has no sample, and a ring on which sending fails is faulty.
     expect(lines.filter(line => line.includes('node_id="2"'))).toEqual([])
     expect(metricsText({ ...measured, up: false })).toContain('ha_cluster_corosync_ring_errors 1\n')
     expect(metricsText({ ...measured, quorum: undefined })).not.toMatch(/corosync_(quor|member)/)
   })
-  test('says of each metric once what it is, before its samples', () => {
+  test('prints the help and type of each metric once, before its samples', () => {
     const lines = metricsText(measured).trimEnd().split('\n')
     const names = lines.flatMap(line => /^# TYPE (\S+)/.exec(line)?.[1] ?? [])
     expect(new Set(names).size).toBe(names.length)
@@ -61,7 +61,7 @@ describe('the text of metrics', () => {
       if (!line.startsWith('#')) expect(/^[a-z_]+/.exec(line)?.[0]).toBe(current)
     }
   })
-  test('keeps whatever a label holds on one line, and it can be read back', () => {
+  test('escapes any label value onto one line, reversibly', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^[\\"\nn]*$/)), value => {
         const escaped = escapeLabel(value)
@@ -100,7 +100,7 @@ describe('the server', () => {
     open.push(server)
     return server.url
   }
-  /** What comes back for these bytes, until the server hangs up. */
+  /** Sends these bytes, and returns the response once the server closes the connection. */
   const send = (url: string, bytes: string | Uint8Array) =>
     new Promise<string>(resolve => {
       const client = createConnection(Number(new URL(url).port), '127.0.0.1', () => client.write(bytes))
@@ -121,7 +121,7 @@ describe('the server', () => {
     expect(await (await fetch(url, { method: 'HEAD' })).text()).toBe('')
     expect((await fetch(await serve(() => undefined))).status).toBe(503)
   })
-  test('hangs up on what is no request, and answers the next', async () => {
+  test('closes the connection on a malformed request, and answers the next', async () => {
     const url = await serve()
     expect(await send(url, '\0\x01garbage\r\n\r\n')).toBe('')
     expect(await send(url, `GET /metrics HTTP/1.1\r\nx: ${'y'.repeat(100_000)}\r\n\r\n`)).toBe('')

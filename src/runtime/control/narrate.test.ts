@@ -9,7 +9,7 @@ import { narrator, type Status } from './narrate.ts'
 
 const { corosync } = await shipped()
 
-test('a node tells what happens to it in words, says each verdict once, and keeps the last for its status', () => {
+test('a node logs its events, logs each quorum verdict once, and reports the last in its status', () => {
   const nodes = clusterOf(corosync, [1, 2])
   const lines: string[] = []
   const told = new Map(

@@ -20,11 +20,11 @@ test.each([
   ['a timer of fifty days', file('  token: 4000000000\n'), ['CF026 4', 'CF026 4']],
   ['an address twice', file('', node('    nodeid: 2\n', '10.0.0.1')), ['CF026 11']],
   ['a name without an id', file('', node('', 'beta')), ['CF026 11']],
-])('what corosync runs with and nodes of Muster do not: %s', (_, text, expected) => {
+])('a setting that corosync runs with and Muster does not is an error: %s', (_, text, expected) => {
   expect(refusals(text)).toEqual(expected)
 })
 
-test('what they do without is no more than a warning', () => {
+test('a setting that Muster ignores is only a warning', () => {
   const knet = file('  crypto_cipher: aes256\n').replace('  transport: udpu\n', '')
   const { conf } = readCorosyncConf(knet, 'c.conf', 'Muster')
   expect(conf && forNodes(conf).map(one => `${one.severity} ${one.code} ${one.span.line}`)).toEqual([

@@ -47,7 +47,7 @@ const bodies = (all: readonly Any[]) =>
 const result = (all: readonly Any[]) => all.find(one => one.kind === 'CpgAnswer')?.result
 
 describe('fragments', () => {
-  test('come to members as one message, at the place of the last', () => {
+  test('are delivered to members as one message, at the position of the last fragment', () => {
     const { take, from } = service()
     take(join(1))
     from(2, entry)
@@ -55,7 +55,7 @@ describe('fragments', () => {
     expect(bodies(from(2, fragment('NextFragment', 'cd')))).toEqual([])
     expect(bodies(from(2, fragment('LastFragment', 'e')))).toEqual([[[1], 'abcde']])
   })
-  test('without their beginning are nothing, and a new beginning ends the old message', () => {
+  test('without a first fragment are dropped, and a new first fragment discards the old message', () => {
     const { take, from } = service()
     take(join(1))
     from(2, entry)
@@ -98,7 +98,7 @@ describe('requests', () => {
     expect(said.slice(before).map(one => one.kind)).toEqual(['ProcJoin', 'GroupMcast'])
     expect(bodies(told)).toEqual([[[1], 'x']])
   })
-  test('are put off while too much is under way, and taken again when it is back', () => {
+  test('are refused while too much is in flight, and accepted again after delivery', () => {
     const { take, from, said } = service(1_000)
     take(join(1))
     expect(result(take(mcast(1, 900), false))).toBe('Ok')
@@ -107,7 +107,7 @@ describe('requests', () => {
     expect(result(take(mcast(1, 1), false))).toBe('Ok')
     expect(result(take(mcast(1, 1_047_553), false))).toBe('TooBig')
   })
-  test('of a process that is still on its way out are put off', () => {
+  test('of a process that is still leaving are deferred', () => {
     const { take } = service()
     take(join(1, 5))
     take(rec({ kind: 'CpgFinalize', client: 1 }), false)
@@ -133,7 +133,7 @@ describe('synchronisation', () => {
         [...list].map(({ node, pid, reason }) => `${node}:${pid} ${reason}`)
       return [{ left: words(one.left), joined: words(one.joined) }]
     })
-  test('says whom this node lost, and which processes it has', () => {
+  test('multicasts the nodes that this node lost, and its own processes', () => {
     const { take, install, said } = service()
     take(join(1, 7))
     install(1)
@@ -142,7 +142,7 @@ describe('synchronisation', () => {
       rec({ kind: 'JoinList', processes: setOf([rec({ group: 'g', pid: 7 })]) }),
     ])
   })
-  test('tells of nodes that went, of those that came, and of processes that nobody has any more', () => {
+  test('reports nodes that left or joined, and processes that no node has any more', () => {
     const { take, from, install } = service()
     take(join(1, 7))
     from(2, entry)

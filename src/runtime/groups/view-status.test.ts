@@ -14,7 +14,7 @@ import { type ViewStatus, viewStatus } from './view-status.ts'
 const { corosync } = await shipped()
 const join = rec({ kind: 'ViewJoin', client: 7, group: 'db', view: null })
 
-/** Whole nodes with a group with views, simulated: what each logs of it. */
+/** Simulates whole nodes with a group with views, and collects their log lines about it. */
 function cluster(ids: readonly NodeId[]) {
   const nodes = clusterOf(corosync, ids, {
     Views: { group: 'db', underWay: 10_000 },
@@ -40,7 +40,7 @@ function cluster(ids: readonly NodeId[]) {
   }
 }
 
-test('a node tells of its group with views: what is open, what is not and why, and who has state', () => {
+test('a node reports its open view, the reason for a blocked one, and which processes have state', () => {
   const { sim, lines, views } = cluster([1, 2, 3])
   for (const id of [1, 2, 3]) sim.start(id)
   sim.run(3000)
@@ -70,7 +70,7 @@ test('a node tells of its group with views: what is open, what is not and why, a
   expect(lines(3)).toEqual([expect.stringMatching(/^view \d+ of lineage \S+ of 1 2 3$/)])
 })
 
-test('a status shows the group, and who has said to have state', () => {
+test('a status shows the group, and which nodes have reported state', () => {
   const views: ViewStatus = {
     ...{ group: 'db', phase: 'exchanging', standing: 'active', waitsFor: [3] },
     view: { lineage: '1.d/1', generation: 2, members: [1, 2, 3] },
@@ -91,7 +91,7 @@ test('a status shows the group, and who has said to have state', () => {
   ])
 })
 
-test('a node that is not one of those who take part is refused', () => {
+test('a node that is not a participant is refused', () => {
   const machines = corosync.machines.filter(one => one.name === 'ViewFilter')
   const made = configureNode({ name: 'One', machines }, 3, { ViewFilter: { participants: setOf([1, 2]) } })
   expect(made).toEqual({ refused: ['this node is not one of those that take part in views'] })

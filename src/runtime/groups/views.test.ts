@@ -29,7 +29,7 @@ function service(underWay = 10_000, group: string | null = 'g') {
   }
   const take = (signal: Named) => run({ kind: 'signal', signal })
   const hear = (payload: Value, from: number) => take(rec({ kind: 'Deliver', payload, from }))
-  /** All that it said so far goes round, and what it says to that. */
+  /** Delivers all multicasts so far, and those that they cause. */
   const echo = (): Any[] => {
     const told: Any[] = []
     for (let next = sent.shift(); next !== undefined; next = sent.shift()) told.push(...hear(next, 1))
@@ -56,7 +56,7 @@ const events = (all: readonly Any[]) => all.flatMap(one => (one.kind === 'ViewEv
 const bodies = (all: readonly Any[]) => all.flatMap(one => (one.kind === 'ViewDeliver' ? [one.body] : []))
 
 describe('a process', () => {
-  test('is in a view after one exchange, and gets what it says in it', () => {
+  test('is in a view after one exchange, and receives its own messages in it', () => {
     const { take, echo, install } = service()
     install(4)
     echo()
@@ -65,7 +65,7 @@ describe('a process', () => {
     expect(result(take(send(7, 'hello')))).toBe('Ok')
     expect(bodies(echo())).toEqual(['hello'])
   })
-  test('may join only this group, with a view that there was, and once', () => {
+  test('may join only this group, only with a view that existed, and only once', () => {
     const { take, echo, install } = service()
     expect(result(take(join(7, viewId(4))))).toBe('TryAgain')
     install(4)
@@ -73,14 +73,14 @@ describe('a process', () => {
     expect(result(take(join(7, null, 'h')))).toBe('NotExist')
     expect(result(take(join(7, viewId(5))))).toBe('InvalidParam')
     expect(result(take(join(7, viewId(4))))).toBe('Ok')
-    // It alone has state: it goes on.
+    // It is the only process with state, so it continues.
     expect(echo().find(one => one.kind === 'ViewEvent')?.event.view.id).toEqual(viewId(4, 2))
     expect(result(take(join(8)))).toBe('Exist')
     expect(result(take(join(7)))).toBe('Exist')
     expect(result(take(send(8)))).toBe('NotExist')
     expect(result(take(leave(8)))).toBe('NotExist')
   })
-  test('that leaves is in the way of the next until its leave is through', () => {
+  test('that leaves blocks the next process until its leave is delivered', () => {
     const { take, echo, install } = service()
     install(4)
     take(join(7))
@@ -90,12 +90,12 @@ describe('a process', () => {
     expect(result(take(join(8)))).toBe('TryAgain')
     expect(echo().map(one => one.kind)).toContain('ViewLeft')
     expect(result(take(join(8)))).toBe('Ok')
-    // Without a word.
+    // The process disconnects without leaving.
     take(rec({ kind: 'ViewFinalize', client: 8 }))
     echo()
     expect(result(take(join(9)))).toBe('Ok')
   })
-  test('on a node without groups with views is told so', () => {
+  test('on a node without groups with views gets an error', () => {
     const { take, install, sent, status } = service(10_000, null)
     install(4)
     expect(result(take(join(7)))).toBe('NotSupported')
@@ -119,7 +119,7 @@ describe('messages', () => {
     expect(bodies(echo())).toEqual(['late'])
     expect(status()).toMatchObject({ phase: 'stable', view: { lineage: '1.4/1', generation: 2, members: [1] } })
   })
-  test('are put off while too much is under way or kept, and taken again when it is back', () => {
+  test('are refused while too much is in flight or buffered, and accepted again after delivery', () => {
     const { take, echo, install } = service(1_000)
     install(4)
     take(join(7))
@@ -129,7 +129,7 @@ describe('messages', () => {
     expect(bodies(echo())).toEqual(['a'])
     expect(result(take(send(7)))).toBe('Ok')
     expect(result(take(send(7, 'a', 65_537)))).toBe('TooBig')
-    // Blocked, what is kept counts.
+    // While the group is blocked, buffered messages count.
     echo()
     install(8, false)
     expect(events(echo())).toEqual(['Blocks'])
@@ -138,7 +138,7 @@ describe('messages', () => {
     take(leave(7))
     expect(echo().find(one => one.kind === 'ViewDropped')).toMatchObject({ client: 7, count: 1 })
   })
-  test('of another group, or of nodes that take no part, are not heard', () => {
+  test('of another group, or of nodes that do not participate, are ignored', () => {
     const { hear, take, echo, install, status } = service()
     install(4)
     const enters = (group: string) => rec({ kind: 'FilterMcast', group, message: rec({ kind: 'Enters' }) })

@@ -9,7 +9,7 @@ import { createHost, PortError } from './host.ts'
 import type { Ports } from './ports.ts'
 import { openTrace } from './trace-file.ts'
 
-/** What is left on the disk, in bytes: it takes that much of a write, and refuses the next. */
+/** The free space in bytes. The disk accepts that much of a write, and refuses the next one. */
 const disk = { room: 0 }
 const { writeSync } = fs
 beforeAll(() => {
@@ -19,7 +19,7 @@ beforeAll(() => {
     disk.room -= size
     return writeSync(handle, bytes, from, size)
   }
-  // What was built takes its functions from Node, and these follow.
+  // Compiled modules import these functions from Node, so the ES module exports must be updated too.
   fs.writeSync = write as typeof writeSync
   syncBuiltinESMExports()
 })

@@ -16,7 +16,7 @@ interface CounterState {
   readonly armed: SortedSet<Named>
 }
 
-/** Counts `Up` on disk and `Look` in memory; `Bad` breaches; `tick` is armed by `Up` and forgotten by `Look`. */
+/** Counts `Up` on disk and `Look` in memory. `Bad` causes a runtime error. `Up` arms `tick`, and `Look` disarms it. */
 const counter: AnyMachine = {
   kind: 'machine',
   ...{ name: 'Counter', module: 'counter', hash: '0', config: [], phases: [], sites: [] },
@@ -59,9 +59,9 @@ const bad = rec({ kind: 'Bad' }) as Named
 
 interface Bench {
   readonly host: Host
-  /** What the ports were asked for, in order. */
+  /** The port calls, in order. */
   readonly log: string[]
-  /** Firings that the ports owe, stopped ones included. */
+  /** The pending timer callbacks, including cancelled ones. */
   readonly fire: (() => void)[]
   readonly lines: string[]
   readonly halts: Error[]
@@ -96,7 +96,7 @@ function bench(over: Partial<Ports> = {}, kept?: readonly CounterState[], machin
 
 const counts = (host: Host) => (host.state()[0] as unknown as CounterState).count
 
-describe('what is sent before a named signal', () => {
+describe('a message sent before the signal of sendBefore', () => {
   /** A message is passed on and adds `stored` to the count; then the signal adds 1, and is passed on as well. */
   function logOf(stored: number, over: Partial<Ports>): readonly string[] {
     const send = (to: number) => ({ kind: 'send', message: up, to: setOf([to]) }) as const
@@ -111,7 +111,7 @@ describe('what is sent before a named signal', () => {
     host.deliver(2, up)
     return log
   }
-  test('leaves at once, and what follows from the signal only after the save', () => {
+  test('leaves at once, and later messages leave only after the save', () => {
     expect(logOf(0, { record: undefined })).toEqual(['send Up to 2', 'save 2', 'observe', 'send Up to 3'])
   })
   test('waits if a durable field has changed before it', () => {
@@ -123,14 +123,14 @@ describe('what is sent before a named signal', () => {
 })
 
 describe('a step', () => {
-  test('is recorded, then saved, then observed, and only then do its effects leave, in their order', () => {
+  test('is recorded, saved and observed before its effects are performed in order', () => {
     const { host, log } = bench()
     host.start()
     log.length = 0
     host.deliver(2, up)
     expect(log).toEqual(['record', 'save 1', 'observe', 'send Up to 2', 'send Up to 3', 'after 10'])
   })
-  test('that changes nothing durable saves nothing, except the first of a first life', () => {
+  test('that changes nothing durable saves nothing, except at the first start', () => {
     const { host, log } = bench()
     host.start()
     expect(log).toEqual(['record', 'record', 'save 0', 'observe'])
@@ -138,13 +138,13 @@ describe('a step', () => {
     host.hear(look)
     expect(log).toEqual(['record', 'observe'])
   })
-  test('of a later life begins with what was kept, and does not save it again', () => {
+  test('of a later incarnation begins with the stored state, and does not save it again', () => {
     const { host, log } = bench({}, [{ count: 7, seen: 3, armed: new SortedSet([]) }])
     host.start()
     expect(log).not.toContain('save 7')
     expect(host.state()[0]).toMatchObject({ count: 7, seen: 0 })
   })
-  test('waits for the one before it, when a port calls back all the same', () => {
+  test('waits for the previous step when a port calls back synchronously', () => {
     const made: { host?: Host } = {}
     const order: string[] = []
     const { host } = bench({
@@ -163,7 +163,7 @@ describe('a step', () => {
 })
 
 describe('a timer', () => {
-  test('that was armed anew fires once, even when the old firing was on its way', () => {
+  test('that was rearmed fires once, even if its old callback was already queued', () => {
     const { host, fire } = bench()
     host.start()
     host.deliver(2, up)
@@ -175,7 +175,7 @@ describe('a timer', () => {
     fire[1]?.()
     expect(counts(host)).toBe(102)
   })
-  test('that the machine let go of without a word does not fire', () => {
+  test('that the machine disarmed without a cancel effect does not fire', () => {
     const { host, fire } = bench()
     host.start()
     host.deliver(2, up)
@@ -205,7 +205,7 @@ describe('a timer', () => {
 })
 
 describe('a node halts', () => {
-  test('at a breach: nothing is saved, nothing leaves, and nothing is taken any more', () => {
+  test('at a runtime error in the spec, and then saves, sends and processes nothing', () => {
     const { host, log, halts } = bench()
     host.start()
     log.length = 0
@@ -226,14 +226,14 @@ describe('a node halts', () => {
     expect(halts.map(why => why.message)).toEqual(['the disk is full'])
     expect(log).toEqual(['record', 'record'])
   })
-  test('not at a message or signal that nobody takes: those are dropped and not recorded', () => {
+  test('not at an unhandled message or signal, which is dropped and not recorded', () => {
     const { host, lines } = bench()
     host.start()
     expect(host.deliver(2, rec({ kind: 'Vote' }) as Named)).toBe(false)
     expect(host.hear(rec({ kind: 'Nothing' }) as Named)).toBe(false)
     expect(lines).toHaveLength(2)
   })
-  test('with a programmer’s mistake, loudly', () => {
+  test('and rethrows at a programming error', () => {
     const { host } = bench({
       observe: () => {
         throw new TypeError('a bug')
@@ -243,7 +243,7 @@ describe('a node halts', () => {
   })
 })
 
-test('the trace of a life begins with its header and ends with stop, unless it crashed', () => {
+test('the trace of an incarnation begins with its header and ends with stop, unless it crashed', () => {
   const kinds = (lines: string[]) => lines.map(line => JSON.parse(line)).map(one => one.muster ?? one.input.kind)
   const one = bench()
   one.host.start()

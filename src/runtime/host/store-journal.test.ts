@@ -56,7 +56,7 @@ const linesIn = (files: Files): readonly string[] =>
   (open(files).kept.state?.[0] as { lines?: List<string> } | undefined)?.lines?.items ?? []
 
 describe('a large state', () => {
-  test('is saved by the size of its change', () => {
+  test('is saved with a write proportional to its change', () => {
     const disk = memoryDisk()
     const { save } = open(disk.files)
     save(stateOf(large))

@@ -24,7 +24,7 @@ const storedOf = (state: NodeState | undefined) => state && fieldsOf(node as nev
 const open = (folder: string, self = 1) => openStore(folder, corosync, self)
 
 describe('a store', () => {
-  test('gives back what was saved last, and counts lives', () => {
+  test('returns the last saved state, and counts incarnations', () => {
     const folder = fresh()
     const first = open(folder)
     expect(first.kept).toEqual({ incarnation: 0 })
@@ -36,12 +36,12 @@ describe('a store', () => {
     expect(open(folder).kept.incarnation).toBe(2)
     expect(readdirSync(folder)).toEqual(['kept_1'])
   })
-  test('counts a life that ended before it had anything to keep', () => {
+  test('counts an incarnation that ended before it saved a state', () => {
     const folder = fresh()
     open(folder)
     expect(open(folder).kept).toEqual({ incarnation: 1 })
   })
-  test('takes no notice of what a crash left beside it', () => {
+  test('ignores a temporary file that a crash left', () => {
     const folder = fresh()
     open(folder).save(stateOf(5))
     writeFileSync(path.join(folder, 'kept_1.new'), '{"muster":"kept","ver')
@@ -73,7 +73,7 @@ describe('a damaged file', () => {
     expect(readFileSync(`${file}.damaged`)).toEqual(good.subarray(0, 20))
     expect(logged).toEqual([expect.stringContaining('kept_1.damaged')])
   })
-  test('is an error wherever it is cut off or changed, and never a first life', () => {
+  test('is an error wherever it is truncated or changed, and never a first start', () => {
     const damage = fc.record({ at: fc.nat(good.length - 1), to: fc.nat(255), cut: fc.boolean() })
     fc.assert(
       fc.property(damage, ({ at, to, cut }) => {
@@ -92,7 +92,7 @@ describe('a damaged file', () => {
     expect(with_(bytes)).toThrow(StoreError)
     expect(readFileSync(file)).toEqual(bytes)
   })
-  test('of a size that no state has is not read', () => {
+  test('that exceeds the size limit is not read', () => {
     expect(with_(Buffer.alloc(17 * 1024 * 1024))).toThrow(/longer than/)
   })
   test('or a folder in its place is an error with the reason', () => {

@@ -8,7 +8,7 @@ import { openTrace } from './trace-file.ts'
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-trace-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-test('a trace goes on behind the lives before it, and gives what a crash tore off a line of its own', () => {
+test('a trace continues after earlier incarnations, and terminates a line that a crash truncated', () => {
   const file = path.join(folder, 'deep', 'er', 't.jsonl')
   const first = openTrace(file)
   first.record('{"a":1}')

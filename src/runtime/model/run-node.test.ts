@@ -65,7 +65,7 @@ describe('over UDP', () => {
 })
 
 describe('over TCP', () => {
-  test('messages wait for a late peer, the notice follows the last one, and a brief life is heard', async () => {
+  test('messages wait for a late peer, the notice follows the last one, and those of a brief run arrive', async () => {
     const { start } = await cluster('Feed')
     const two = await start(2)
     two.signal({ kind: 'Put', body: 'early' })

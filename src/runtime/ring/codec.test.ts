@@ -45,7 +45,7 @@ describe('a message', () => {
     expect(decoded(joinBytes)).toEqual({ message: join, from: 2 })
     expect(Buffer.from(joinBytes, 'hex')).toHaveLength(33 + 4 * 4)
   })
-  test('that says good-bye names nobody in its header, and the leaver last among the failed', () => {
+  test('that announces a leave has node id 0 in its header, and the leaving node last in the failed list', () => {
     const leave = rec({ kind: 'Join', proc: setOf([2, 3]), failed: setOf([1, 4]), ringSeq: 4, leaving: true })
     const bytes = encoded(leave, 1)
     expect(bytes.slice(10, 18)).toBe('00000000')
@@ -58,7 +58,7 @@ describe('a message', () => {
     const message = rec({ kind: 'Join', proc: setOf([1]), failed: setOf([]), ringSeq: 13, leaving: false })
     expect(decoded(big)).toEqual({ message, from: 2 })
   })
-  test('that was multicast says who made it, whoever sends it, and comes back within one of a new ring', () => {
+  test('that was multicast names its originator, and survives encapsulation in a new ring', () => {
     const body = rec({ kind: 'Packet', pieces: new List(['abc', '']), goesOn: 0, continues: 7 })
     const of = rec({ ring: ring(1, 9), seq: 3, ordinal: 12, from: 2, safe: false, body })
     const mcast = rec({ kind: 'Mcast', of }) as Named
@@ -69,7 +69,7 @@ describe('a message', () => {
     expect(encoded(wrapped, 4)).toContain(encoded(mcast, 2))
     expect(decoded(encoded(wrapped, 4))).toEqual({ message: wrapped, from: undefined })
   })
-  test('does not keep hold of the bytes it was read from', () => {
+  test('does not alias the bytes that it was decoded from', () => {
     const body = rec({ kind: 'Packet', pieces: new List(['x'.repeat(100)]), goesOn: 0, continues: 0 })
     const of = rec({ ring: ring(1, 9), seq: 3, ordinal: 12, from: 2, safe: false, body })
     const bytes = Buffer.from(encoded(rec({ kind: 'Mcast', of }) as Named, 2), 'hex')
@@ -149,13 +149,13 @@ describe('bytes', () => {
       'too long',
       57,
     ],
-  ])('of %s are refused with the reason and the place', (_, text, refused, at) => {
+  ])('of %s are refused with the reason and the offset', (_, text, refused, at) => {
     expect(codec.decode(hex(text))).toEqual({ refused, at })
   })
-  test('of random and damaged datagrams never make it throw, and what it takes comes back', () => {
+  test('of random and mutated datagrams never make the codec throw, and accepted ones round-trip', () => {
     const { accepted, refused } = fuzzCodec(codec, usually(8_000), seed)
     expect(accepted).toBeGreaterThan(usually(1_600))
-    // Every reason that the reader has was met; but for a packet without messages, which takes luck.
+    // Every refusal reason occurred, except a packet without messages, which is too improbable.
     expect(Object.keys(refused).sort()).toEqual(
       expect.arrayContaining([
         'another totempg type',
@@ -213,7 +213,7 @@ describe.skipIf(!existsSync(samples))(`the datagrams of a real corosync in ${sam
       expect(fields).toMatchObject({ seq: said.seq, hop: said.token_seq, backlog: said.backlog, fcc: said.fcc })
       expect((fields.aru as number) >>> 0).toBe(said.aru)
     }
-    // What is written back differs in target_nodeid alone, which upstream never fills in, and in the order of a set.
+    // The re-encoded bytes differ only in target_nodeid, which upstream never fills in, and in the order of a set.
     const again = encoded(message, from ?? 1)
     const blank = (bytes: string) => bytes.slice(0, 18) + '0'.repeat(8) + bytes.slice(26)
     if (message.kind === 'Join') expect(again).toHaveLength((text as string).length)

@@ -29,7 +29,7 @@ async function end(address: string, calls: Mmsg | undefined, to = 1) {
 }
 
 const said = (datagram: Uint8Array, from: string) => `${from} ${Buffer.from(datagram).toString('hex')}`
-/** More than a batch, and the least and the most that a datagram has. */
+/** More datagrams than fit one batch, including the smallest and the largest size. */
 const burst = [...Array.from({ length: 70 }, (_, i) => 500 + i), 0, 65_507, 26, 600].map((size, i) =>
   Buffer.alloc(size, i),
 )
@@ -62,12 +62,12 @@ describe.skipIf(!mmsg && !process.env.CI)('with sendmmsg and recvmmsg', () => {
     expect(calls.receive.mock.results.some(({ value }) => value > 1)).toBe(true)
   })
 
-  test('what the system does not take at once is left to Node', async () => {
+  test('datagrams that the kernel does not accept at once are sent by Node', async () => {
     await passes('127.0.0.1', { ...mmsg, send: (fd, vector, count) => mmsg.send(fd, vector, count >> 1) }, mmsg)
     await passes('127.0.0.1', { ...mmsg, send: () => -1 }, mmsg)
   })
 
-  test('a datagram that cannot leave is told, and holds up no other', async () => {
+  test('a datagram that cannot be sent reports its error, and delays no other', async () => {
     const receiver = await end('127.0.0.1', mmsg)
     const sender = await end('127.0.0.1', mmsg, receiver.port)
     const failed = new Set<number>()

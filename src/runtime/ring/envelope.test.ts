@@ -16,7 +16,7 @@ const hello = (text: string) => new TextEncoder().encode(text)
 const textOf = (opened: ReturnType<Envelope['open']>) =>
   typeof opened === 'string' ? opened : `${opened.from}: ${new TextDecoder().decode(opened.bytes)}`
 
-/** Nodes whose greetings are carried at once, or kept back. */
+/** Nodes whose greetings are either delivered at once or held back. */
 function network(cipher: Cipher = 'aes256') {
   const nodes = new Map<number, Envelope>()
   const carried: { to: number; bytes: Uint8Array }[] = []
@@ -60,7 +60,7 @@ function acquainted(cipher?: Cipher) {
 const sealed = (by: Envelope, to: number, text: string) => by.seal(to, hello(text)) as Uint8Array
 
 describe('an envelope', () => {
-  test.each(['aes128', 'aes192', 'aes256'] as const)('with %s goes both ways, and adds what it says', cipher => {
+  test.each(['aes128', 'aes192', 'aes256'] as const)('with %s works in both directions, and adds its declared overhead', cipher => {
     const { one, two } = acquainted(cipher)
     const bytes = sealed(one, 2, 'a token')
     expect(bytes.length).toBe(overhead + 7)
@@ -69,7 +69,7 @@ describe('an envelope', () => {
     expect(textOf(one.open(sealed(two, 1, 'another')))).toBe('2: another')
   })
 
-  test('is opened once, by whom it is for', () => {
+  test('is accepted once, and only by its receiver', () => {
     const { net, one, two } = acquainted()
     const three = net.start(3)
     one.seal(3, hello('too early'))
@@ -80,7 +80,7 @@ describe('an envelope', () => {
     expect(one.open(bytes)).toBe('not authentic')
   })
 
-  test('of which any bit was turned is not opened', () => {
+  test('with any bit flipped is rejected', () => {
     fc.assert(
       fc.property(fc.nat(), bit => {
         const { one, two } = acquainted()
@@ -93,7 +93,7 @@ describe('an envelope', () => {
     )
   })
 
-  test('of random bytes, and of datagrams cut off, never throws and is never opened', () => {
+  test('of random or truncated bytes is rejected without an exception', () => {
     const { one, two } = acquainted()
     const whole = sealed(one, 2, 'x')
     fc.assert(
@@ -106,7 +106,7 @@ describe('an envelope', () => {
     )
   })
 
-  /** What somebody on the network may do to datagrams that it saw, without any key. */
+  /** The modifications that an attacker without a key can make to captured datagrams. */
   const mutations = fc.record({
     how: fc.constantFrom('put', 'cut', 'insert', 'splice'),
     at: fc.nat(),
@@ -130,7 +130,7 @@ describe('an envelope', () => {
     }
   }
 
-  test('that was changed in any way is not opened, by whoever gets it, and disturbs nobody', () => {
+  test('that was modified in any way is rejected by every node, and disturbs no session', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(), fc.nat(), mutations), { minLength: 1, maxLength: 20 }), all => {
         const { net, one, two } = acquainted()
@@ -156,7 +156,7 @@ describe('an envelope', () => {
     )
   })
 
-  test('with a head that is right and anything behind it never throws and is never opened', () => {
+  test('with a valid header and an arbitrary body is rejected without an exception', () => {
     const { net, one, two } = acquainted()
     const heads = [sealed(one, 2, 'x'), sealed(two, 1, 'x'), ...net.carried.map(({ bytes }) => bytes)]
     fc.assert(
@@ -170,7 +170,7 @@ describe('an envelope', () => {
     expect(textOf(two.open(sealed(one, 2, 'still')))).toBe('1: still')
   })
 
-  test('of an earlier life opens in no later one, neither of its sender nor of its receiver', () => {
+  test('of an earlier incarnation of its sender or receiver is rejected', () => {
     const { net, one, two } = acquainted()
     const old = [sealed(one, 2, 'first'), sealed(one, 2, 'second')]
     expect(textOf(two.open(old[0] as Uint8Array))).toBe('1: first')
@@ -178,7 +178,7 @@ describe('an envelope', () => {
     net.wait(100)
     expect(again.open(old[1] as Uint8Array)).toBe('not of a session')
     for (const bytes of old) expect(again.open(bytes)).toBe('not authentic')
-    // By now they are acquainted anew, and go on.
+    // By now they have established new sessions, and continue.
     expect(textOf(again.open(sealed(one, 2, 'third')))).toBe('1: third')
     const oneAgain = net.start(1)
     net.wait(100)
@@ -187,7 +187,7 @@ describe('an envelope', () => {
     for (const bytes of old) expect(again.open(bytes)).toBe('not authentic')
   })
 
-  test('greetings that are sent again, in any order, make nobody believe in an old session', () => {
+  test('replayed greetings, in any order, do not restore an old session', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), picks => {
         const { net, one, two } = acquainted()
@@ -210,7 +210,7 @@ describe('an envelope', () => {
     )
   })
 
-  test('two that greet each other at once come to terms', () => {
+  test('two nodes that greet each other simultaneously establish a session', () => {
     const net = network()
     const [one, two] = [net.start(1), net.start(2)]
     net.hold(true)
@@ -221,7 +221,7 @@ describe('an envelope', () => {
     expect(textOf(one.open(sealed(two, 1, 'b')))).toBe('2: b')
   })
 
-  test('strangers with another key are neither believed nor answered', () => {
+  test('nodes with another key are neither accepted nor answered', () => {
     const net = network()
     const one = net.start(1)
     const stranger = net.start(2, [keyOf(2)])
@@ -253,7 +253,7 @@ describe('an envelope', () => {
 })
 
 describe('a replay window', () => {
-  test('admits each number once, and none of which it no longer knows', () => {
+  test('admits each number once, and none that is older than the window', () => {
     fc.assert(
       fc.property(fc.array(fc.oneof(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 5000 }))), numbers => {
         let window = unused
@@ -274,7 +274,7 @@ describe('a replay window', () => {
   })
 })
 
-describe('files of keys', () => {
+describe('key files', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-keys-'))
   afterAll(() => rmSync(folder, { recursive: true }))
   function file(name: string, bytes: Uint8Array, mode = 0o400): string {
@@ -295,7 +295,7 @@ describe('files of keys', () => {
   ])('%s is refused by name', (name, size, mode, why) => {
     expect(() => readAuthkeys([file(name, new Uint8Array(size), mode)])).toThrow(new RegExp(`${name}.*${why}`))
   })
-  test('that are not there, or there twice, are refused', () => {
+  test('that are missing or duplicated are refused', () => {
     const good = file('twice', new Uint8Array(64))
     expect(() => readAuthkeys([path.join(folder, 'nowhere')])).toThrow('ENOENT')
     expect(() => readAuthkeys([good, good])).toThrow('given twice')

@@ -10,7 +10,7 @@ const { machineOf } = await shipped()
 // biome-ignore lint/suspicious/noExplicitAny: signals and packets of the spec
 type Any = Named & Record<string, any>
 
-/** Totempg alone, on the wire; what it says down and up comes back. */
+/** Runs Totempg alone with the wire format, and returns the signals that it emits. */
 function totempg(self: number, netmtu: number) {
   const stack = { name: 'Totempg', machines: [machineOf('Totempg')] }
   const made = configureNode(stack, self, { Totempg: { wire: true, netmtu } })
@@ -30,13 +30,13 @@ const said = (body: Value) => rec({ ring, seq: 1, ordinal: 1, from: 1, safe: fal
 const mcast = (i: number, size: number) =>
   rec({ kind: 'GroupMcast', group: 'g', pid: 7, body: String.fromCharCode(i % 256).repeat(size), size })
 
-/** What a packet takes in a datagram: `Mcast` and totempg's head before its pieces. */
+/** The size of a packet in a datagram: the headers of `Mcast` and totempg, and its pieces. */
 function sizeOf(packet: Any): number {
   const pieces = packet.pieces as unknown as List<string>
   return 45 + 8 + [...pieces].reduce((sum, piece) => sum + 2 + piece.length, 0)
 }
 
-/** Sends these; before each, the ring takes so many packets. Gives the packets in their order. */
+/** Sends these messages. Before each, the ring takes the given number of packets. Returns the packets in order. */
 function packets(sizes: readonly (readonly [size: number, taken: number])[], netmtu: number): Any[] {
   const send = totempg(1, netmtu)
   send(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
@@ -57,7 +57,7 @@ function packets(sizes: readonly (readonly [size: number, taken: number])[], net
 }
 
 describe('packing', () => {
-  test('marks what only some members deliver after a merge, alike for all', () => {
+  test('marks messages that only some members deliver after a merge, identically on all of them', () => {
     const [head, ...rest] = packets(
       [
         [2000, 0],
@@ -147,7 +147,7 @@ describe('packing', () => {
     })
     expect(heard.map(signal => signal.payload as Rec)).toEqual([mcast(0, 10)])
   })
-  test('a message whose beginning is missing is thrown away, and nothing after it', () => {
+  test('a message whose first fragment is missing is discarded, but later ones are not', () => {
     const made = packets(
       [
         [3_000, 0],

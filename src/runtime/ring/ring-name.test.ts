@@ -23,7 +23,7 @@ describe('a ring is named as corosync names it', () => {
   })
 })
 
-test('a lineage that an application kept is the same one in every version', () => {
+test('the name of a lineage that an application stored is the same in every version', () => {
   const lineage = { ring: { rep: 26, seq: 38 }, round: 1 }
   expect(viewName({ lineage, generation: 3 })).toEqual({ lineage: '26.26/1', generation: 3 })
   const join = '{"do":"view-join","group":"db","remembers":{"lineage":"26.26/1","generation":3}}'

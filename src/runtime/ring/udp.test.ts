@@ -99,7 +99,7 @@ describe('the transport', () => {
     expect(a.got).toEqual([{ from: 2, seq: 4 }])
   })
 
-  test('drops strangers, impostors and garbage, each with its reason, and goes on', async () => {
+  test('drops unlisted, spoofed and malformed datagrams, each with its reason, and continues', async () => {
     const port = await freePort()
     const [a, b] = await peers(port)
     const good = codec.encode(cancel(1), 2)
@@ -119,7 +119,7 @@ describe('the transport', () => {
     await until(() => a.got.length === 1)
   })
 
-  test('in an envelope carries what its peers sealed, and nothing else', async () => {
+  test('with an envelope delivers only datagrams that its peers encrypted', async () => {
     const port = await freePort()
     const keys = [authkey(new Uint8Array(32).fill(1))]
     const sealing = (self: NodeId) => (greet: EnvelopeOptions['greet']) =>
@@ -137,7 +137,7 @@ describe('the transport', () => {
     expect(a.transport.counters.all()).toMatchObject({ 'not yet acquainted': 1 })
   })
 
-  test('says what is wrong with an address that is taken or not ours', async () => {
+  test('reports an address that is in use or not local', async () => {
     const port = await freePort()
     await peers(port)
     const options = { port, addresses, blockUnlisted: true, codec, deliver: () => undefined }

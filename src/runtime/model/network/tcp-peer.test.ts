@@ -12,14 +12,14 @@ function afterAnHour(peer: Peer): string {
   return String(socket.read())
 }
 
-test('messages wait for the first connection, and grow old only after a break', () => {
+test('messages wait for the first connection, and expire only after a break', () => {
   const peer = new Peer(1, { lost: () => {}, log: () => {} })
   expect(afterAnHour(peer)).toBe('old new')
   peer.break('cut')
   expect(afterAnHour(peer)).toBe('new')
 })
 
-test('a backlog without end is a break, which is told once', () => {
+test('an excessive backlog breaks the connection, which is reported once', () => {
   const lost = vi.fn()
   const peer = new Peer(1, { lost, log: () => {} })
   const megabyte = Buffer.alloc(2 ** 20)

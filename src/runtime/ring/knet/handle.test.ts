@@ -65,7 +65,7 @@ class Pair {
       this.#carry()
     }
   }
-  /** What node 2 is handed when node 1 sends this. */
+  /** Sends a message from node 1, and returns the deliveries at node 2. */
   say(text: string): string[] {
     this.node(1).send([2], Buffer.from(text), true)
     return this.#carry()
@@ -124,7 +124,7 @@ describe('two ends of knet', () => {
   test.each([
     ['process', undefined, 2000],
     ['machine, whose clock begins anew,', 0, 4000],
-  ])('after a restart of its %s a peer is heard again', (_, clock, ms) => {
+  ])('after a restart of its %s the messages of a peer are accepted again', (_, clock, ms) => {
     const pair = new Pair()
     pair.wait(10_000)
     pair.say('a')
@@ -162,7 +162,7 @@ describe('two ends of knet', () => {
     expect(pair.say('a')).toEqual(['a'])
   })
 
-  test('udpu is spoken to who speaks it, until a link is up', () => {
+  test('a peer that uses udpu is answered over udpu, until a link is up', () => {
     const pair = new Pair()
     const overUdpu = () => pair.node(1).send([2], Buffer.from('a'), true)
     expect(pair.node(1).admitsUdpu(2)).toBe(false)
@@ -174,7 +174,7 @@ describe('two ends of knet', () => {
     expect(overUdpu()).toEqual([])
   })
 
-  test('datagrams that are sent again, reflected, changed, cut or lengthened change nothing', () => {
+  test('replayed, reflected, modified, truncated or extended datagrams change nothing', () => {
     const pair = new Pair()
     for (const size of [1, 100, 5000]) pair.say('x'.repeat(size))
     pair.wait(1000)

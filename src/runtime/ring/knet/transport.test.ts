@@ -37,7 +37,7 @@ async function relink({ knet }: Transport, settings: KnetSettings): Promise<void
   ;(await knet?.prepare(settings))?.commit()
 }
 
-test('a stranger is not answered until it is listed, and then on every link', async () => {
+test('an unlisted node is not answered until it is listed, and then on every link', async () => {
   const [one, two] = [await open(1, [1]), await open(2, [1, 2])]
   await soon(() => expect(Object.keys(one.counters.all())).toEqual(['unlisted address']))
   await relink(one, settingsOf([1, 2]))
@@ -68,7 +68,7 @@ test('a link is added and the first one removed, and a link that cannot be bound
   expect(up(one)).toEqual([[0, true]])
 })
 
-test('a peer that speaks udpu is answered so, but not once encryption is turned on', async () => {
+test('a peer that uses udpu is answered over udpu, but not once encryption is turned on', async () => {
   const [one, two] = [await open(1, [1, 2]), await open(2, [1, 2], 'udpu')]
   two.send(1, message)
   await soon(() => expect(one.onUdpu).toHaveBeenCalledWith(true))
