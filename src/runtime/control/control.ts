@@ -11,14 +11,14 @@ import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
 import { countRequest } from '../host/garbage.ts'
-import { type Client, converse, longestLine, type Served } from './conversation.ts'
+import { type Client, converse, longestLine, type Served } from './connection.ts'
 import { Quota } from './quota.ts'
 
 const mostClients = 64
 /** The kernel's limit for the path of a unix socket. */
 const longestPath = 107
 
-export type { Served } from './conversation.ts'
+export type { Served } from './connection.ts'
 
 export interface Control {
   /** Sends one line, given without its newline, to a client if it is still connected. It never blocks. */

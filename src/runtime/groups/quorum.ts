@@ -4,9 +4,9 @@ import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Clock } from '../host/clock.ts'
 import type { QuorumRequest } from '../protocol/request.ts'
+import { refusalOf } from './answers.ts'
 import type { Listener } from './listeners.ts'
 import type { QuorumStatus, ShownRing } from './quorum-info.ts'
-import { refusalOf } from './refusal.ts'
 
 /** Connects this node's clients of votequorum, which are operators and the daemon of a quorum device, to `spec/votequorum.mu`. */
 export interface Quorum extends Listener {

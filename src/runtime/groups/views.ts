@@ -6,9 +6,8 @@ import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
 import type { ViewRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
-import { handed, type Said } from './handed.ts'
+import { handed, refusalOf, type Said } from './answers.ts'
 import type { Listener } from './listeners.ts'
-import { refusalOf } from './refusal.ts'
 import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
 
 /** Connects this node's process in the group with views to `spec/views.mu`. */

@@ -1,3 +1,5 @@
+import type { NodeStep, Stack } from '../../core/stack.ts'
+
 /** A machine's answer to one request: a name of cs_error_t without its prefix, or the reason why no machine answered. */
 export type Said = { readonly result: string } | { readonly error: string }
 
@@ -10,4 +12,10 @@ export function handed(bodies: readonly string[], give: (body: string) => Said):
     taken++
   }
   return { result: 'Ok', taken }
+}
+
+/** The spec's reason why the machine refused its first input in this step. Undefined if it accepted the input or had none. */
+export function refusalOf(stack: Stack, step: NodeStep, machine: number): string | undefined {
+  const refused = step.parts.find(part => part.machine === machine)?.refused
+  return refused?.reason ?? stack.machines[machine]?.sites[refused?.site ?? -1]?.reason
 }
