@@ -27,8 +27,8 @@ interface Policy {
 }
 
 const [stickyBit, groupWrite, othersWrite, groupAndOthers] = [0o1000, 0o020, 0o002, 0o077]
-const mostLinks = 40
-const largestKey = 2 ** 20
+const maxLinks = 40
+const maxKeyBytes = 2 ** 20
 
 /** Creates a folder for state, or checks the one that exists. */
 export function makeTrustedFolder(folder: string, mode = 0o755): void {
@@ -80,7 +80,7 @@ export function readKeyFile(file: string, kind: 'secret' | 'public' = 'secret'):
     if (kind === 'public') checkNotWritable(file, stats)
     else if (stats.mode & groupAndOthers)
       throw new Untrusted(`${file}: users other than the owner can read or change this key (mode ${modeOf(stats)})`)
-    if (stats.size > largestKey) throw new Error(`${file}: ${stats.size} bytes are too many for a key`)
+    if (stats.size > maxKeyBytes) throw new Error(`${file}: ${stats.size} bytes are too many for a key`)
     return fs.readFileSync(handle)
   } finally {
     fs.closeSync(handle)
@@ -148,7 +148,7 @@ function resolve(file: string, policy: Policy): string {
     const stats = (isKernelLink(next) ? fs.statSync : fs.lstatSync)(next, { throwIfNoEntry: rest.length > 0 })
     if (stats?.isSymbolicLink()) {
       checkOwner(next, stats, policy)
-      if (++links > mostLinks) throw Object.assign(new Error(`${file}: too many symbolic links`), { code: 'ELOOP' })
+      if (++links > maxLinks) throw Object.assign(new Error(`${file}: too many symbolic links`), { code: 'ELOOP' })
       const target = fs.readlinkSync(next)
       rest.unshift(...target.split('/').filter(Boolean))
       if (path.isAbsolute(target)) real = '/'
@@ -182,9 +182,9 @@ function isTrusted(uid: number): boolean {
 
 function checkOwner(file: string, stats: Stats, { alsoTrusted }: Policy = {}): void {
   if (isTrusted(stats.uid) || stats.uid === alsoTrusted) return
-  const what = stats.isSymbolicLink() ? `the link ${file}` : file
+  const subject = stats.isSymbolicLink() ? `the link ${file}` : file
   throw new Untrusted(
-    `${what} belongs to another user (uid ${stats.uid}): run as that user, change its owner, or set MUSTER_TRUSTED_UID`,
+    `${subject} belongs to another user (uid ${stats.uid}): run as that user, change its owner, or set MUSTER_TRUSTED_UID`,
   )
 }
 

@@ -88,9 +88,9 @@ export const largestUdp = 65_507
 
 /** The size of Totem's largest packet. knet fragments packets itself, but they must fit one datagram in case a peer uses udpu. */
 export function packetSizes({ totem, spans }: CorosyncConf): Readonly<Record<'knet' | 'udpu', number>> {
-  const sealing = totem.encrypted ? overhead : 0
-  const udpu = Math.min(totem.netmtu, largestUdp) - sealing
-  return { udpu, knet: spans.has('totem.netmtu') ? udpu : largestUdp - sealing }
+  const envelopeBytes = totem.encrypted ? overhead : 0
+  const udpu = Math.min(totem.netmtu, largestUdp) - envelopeBytes
+  return { udpu, knet: spans.has('totem.netmtu') ? udpu : largestUdp - envelopeBytes }
 }
 
 /** The quorum options that a reload may change: the fields of `Settings` in `spec/votequorum.mu`, in their order. */
@@ -174,14 +174,14 @@ export function leftOut(conf: CorosyncConf, use: 'run' | 'served' | 'explored' =
       'Muster does not support heartbeat_failures_allowed; it is ignored',
     ],
   ]
-  const warned = (code: string, message: string, span: Span): Diagnostic => ({
+  const warning = (code: string, message: string, span: Span): Diagnostic => ({
     ...{ severity: 'warning', code, message, file: conf.file, span },
   })
   const found = options.flatMap(([path, on, message]) => {
     const span = spans.get(path)
-    return on && span ? [warned('CF022', message, span)] : []
+    return on && span ? [warning('CF022', message, span)] : []
   })
   if (use === 'explored' || quorum.provider !== undefined) return found
-  const place = spans.get('quorum') ?? fileStart
-  return [warned('CF020', notCounted, place), ...found]
+  const quorumSpan = spans.get('quorum') ?? fileStart
+  return [warning('CF020', notCounted, quorumSpan), ...found]
 }

@@ -4,20 +4,20 @@ import type { Json } from '../../trace/values.ts'
 import { countGarbage, noteFlood } from '../host/garbage.ts'
 import { inSlice, sliceIsOver, turnHasTime } from '../host/slices.ts'
 import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../protocol/request.ts'
-import { type Consumer, longestTurn, type Quota } from './quota.ts'
+import { type Consumer, maxTurnMs, type Quota } from './quota.ts'
 
 /** The size limit of a line, in bytes. It fits a CIB of 16 MiB as a JSON string. */
-export const longestLine = 24 * 2 ** 20
+export const maxLineBytes = 24 * 2 ** 20
 /** Longer lines and frames are large requests, which are read from one client at a time. */
 const [shortLine, shortFrame] = [32 * 2 ** 10, 128 * 2 ** 10]
 /** A client with this many unread bytes is sent a `slow` event. At four times as many, it is dropped. */
 const slowAt = 2 * 2 ** 20
 /** Up to this many bytes of large messages do not count as unread. */
-const mostExcused = 32 * 2 ** 20
+const maxExemptBytes = 32 * 2 ** 20
 /** Buffered output is flushed as soon as it exceeds this many characters or bytes. */
-const longestWrite = 64 * 2 ** 10
+const flushThreshold = 64 * 2 ** 10
 /** How long a dropped client has to read the rest, in milliseconds. */
-const patience = 5_000
+const dropGraceMs = 5_000
 
 /** The daemon's handlers for clients. Each client has a number that is never reused. */
 export interface Served {
@@ -35,93 +35,93 @@ export interface Client {
 }
 
 /** The encoding of a connection: JSON lines or binary frames. Output is buffered until `flush`. */
-interface Way {
+interface Encoding {
   /** Parses the next request. Returns `undefined` while it is incomplete. */
   readonly next: () => Request | FramesRequest | BadRequest | undefined
   /** Returns an error if the incomplete request exceeds the size limit. */
-  readonly endless: () => BadRequest | undefined
+  readonly overflow: () => BadRequest | undefined
   readonly waiting: () => number
   readonly text: (json: string) => void
   readonly deliver: (delivery: DeliveryParts, line: () => string) => void
   readonly flush: () => void
 }
 
-export function converse(socket: Socket, number: number, { answer, gone }: Served, quota: Quota): Client {
+export function serveClient(socket: Socket, number: number, { answer, gone }: Served, quota: Quota): Client {
   const inbox = new Inbox()
-  let way = inLines(inbox, write)
+  let encoding = lineEncoding(inbox, write)
   let framed = false
   let slow = false
   /** Bytes of large messages since the last drain. They are exempt from the limits, which a single message may exceed. */
-  let excused = 0
+  let exempt = 0
   /** Whether the client waits for an answer or for a time slice. */
   let busy = false
   /** Whether the connection is closed or closing. Nothing more is sent or parsed. */
-  let over = false
+  let closed = false
   const consumer: Consumer = {
-    unread: () => socket.writableLength + way.waiting(),
+    unread: () => socket.writableLength + encoding.waiting(),
     beginTurn: memory => {
       inbox.moveTo(memory)
       if (!busy) socket.resume()
     },
     evict: () =>
       hangUp({
-        error: `a large request took more than ${longestTurn / 1000} s while others waited`,
+        error: `a large request took more than ${maxTurnMs / 1000} s while others waited`,
         offset: inbox.size,
       }),
   }
   quota.add(consumer)
 
   /** Returns whether the kernel has accepted all output. */
-  function write(what: string | Buffer): boolean {
-    if (!socket.writableEnded && !socket.destroyed) socket.write(what)
+  function write(data: string | Buffer): boolean {
+    if (!socket.writableEnded && !socket.destroyed) socket.write(data)
     return socket.writableLength === 0
   }
 
   /** Returns whether more output may be sent. Warns a slow client, and drops one that is too slow. */
-  function open(): boolean {
-    if (over || socket.writableEnded || socket.destroyed) return false
-    const waiting = socket.writableLength + way.waiting()
-    if (waiting - excused > 4 * slowAt) {
+  function mayWrite(): boolean {
+    if (closed || socket.writableEnded || socket.destroyed) return false
+    const waiting = socket.writableLength + encoding.waiting()
+    if (waiting - exempt > 4 * slowAt) {
       hangUp({ event: 'dropped', waiting })
       return false
     }
     // The output of one turn of the event loop is written at once, because a ring packet may hold a hundred messages.
-    if (way.waiting() === 0) setImmediate(flush)
-    if (waiting - excused > slowAt && !slow) {
+    if (encoding.waiting() === 0) setImmediate(flush)
+    if (waiting - exempt > slowAt && !slow) {
       slow = true
-      way.text(JSON.stringify({ event: 'slow', waiting }))
+      encoding.text(JSON.stringify({ event: 'slow', waiting }))
     }
     return true
   }
 
   function tell(json: string): void {
-    if (!open()) return
-    way.text(json)
-    if (way.waiting() > longestWrite) flush()
+    if (!mayWrite()) return
+    encoding.text(json)
+    if (encoding.waiting() > flushThreshold) flush()
   }
 
   function deliver(delivery: DeliveryParts, line: () => string): void {
-    if (!open()) return
-    const before = socket.writableLength + way.waiting()
-    way.deliver(delivery, line)
-    if (way.waiting() > longestWrite) flush()
-    const added = socket.writableLength + way.waiting() - before
-    if (added > slowAt) excused = Math.max(excused, added, Math.min(excused + added, mostExcused))
+    if (!mayWrite()) return
+    const before = socket.writableLength + encoding.waiting()
+    encoding.deliver(delivery, line)
+    if (encoding.waiting() > flushThreshold) flush()
+    const added = socket.writableLength + encoding.waiting() - before
+    if (added > slowAt) exempt = Math.max(exempt, added, Math.min(exempt + added, maxExemptBytes))
   }
 
   function flush(): void {
-    way.flush()
+    encoding.flush()
   }
 
   function hangUp(last: Json): void {
-    over = true
+    closed = true
     inbox.clear()
     endTurn()
-    way.text(JSON.stringify(last))
+    encoding.text(JSON.stringify(last))
     flush()
     socket.end().resume()
     // Pending output is discarded if the client does not read it soon.
-    setTimeout(() => socket.destroy(), patience).unref()
+    setTimeout(() => socket.destroy(), dropGraceMs).unref()
   }
 
   function wait(answered: Promise<Json>): void {
@@ -129,30 +129,30 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     socket.pause()
     void answered
       .catch((error: Error) => ({ error: error.message }))
-      .then(said => {
+      .then(result => {
         busy = false
-        tell(JSON.stringify(said))
-        work()
+        tell(JSON.stringify(result))
+        serveRequests()
       })
   }
 
   /** Answers requests until none is left, the client has too much unread output, or the time slice ends. */
-  function work(hasTime: () => boolean = turnHasTime): void {
-    while (!over && !busy && inbox.size > 0) {
+  function serveRequests(hasTime: () => boolean = turnHasTime): void {
+    while (!closed && !busy && inbox.size > 0) {
       if (!quota.mayAnswer(consumer)) return void socket.pause()
       if (!hasTime()) {
         continueLater()
         return
       }
-      const request = way.next()
+      const request = encoding.next()
       if (request === undefined) break
       endTurn()
-      take(request)
+      handle(request)
     }
-    if (over || busy) return
+    if (closed || busy) return
     if (inbox.size === 0) inbox.clear()
-    const endless = way.endless()
-    if (endless) hangUp(endless as unknown as Json)
+    const overflow = encoding.overflow()
+    if (overflow) hangUp(overflow as unknown as Json)
     else if (inbox.size <= (framed ? shortFrame : shortLine) || quota.mayRead(consumer)) socket.resume()
     else socket.pause()
   }
@@ -171,7 +171,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     inSlice(() => {
       busy = false
       let first = true
-      work(() => {
+      serveRequests(() => {
         const hasTime = first || !sliceIsOver()
         first = false
         return hasTime
@@ -179,7 +179,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     })
   }
 
-  function take(request: Request | FramesRequest | BadRequest): void {
+  function handle(request: Request | FramesRequest | BadRequest): void {
     if ('error' in request) tell(JSON.stringify(request))
     else if (request.do === 'frames') beginFrames()
     else {
@@ -195,23 +195,23 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     if (framed) return
     framed = true
     flush()
-    way = inFrames(inbox, write)
+    encoding = frameEncoding(inbox, write)
   }
 
   socket.on('data', (chunk: Buffer) => {
     countGarbage(chunk.length)
-    if (over) return
+    if (closed) return
     inbox.push(chunk)
-    work()
+    serveRequests()
   })
   socket.on('drain', () => {
     slow = false
-    excused = 0
-    work()
+    exempt = 0
+    serveRequests()
   })
   socket.on('error', () => socket.destroy())
   socket.on('close', () => {
-    over = true
+    closed = true
     inbox.clear()
     quota.remove(consumer)
     gone(number)
@@ -226,16 +226,16 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   }
 }
 
-function inLines(inbox: Inbox, write: (lines: string) => void): Way {
-  let said = ''
+function lineEncoding(inbox: Inbox, write: (lines: string) => void): Encoding {
+  let output = ''
   /** A long line that does not begin like an object is discarded as it arrives, and answered when it ends. */
   let skipped: { readonly answer: BadRequest; bytes: number } | undefined
   const text = (line: string) => {
-    said += `${line}\n`
+    output += `${line}\n`
   }
   return {
     next: () => {
-      const line = inbox.line(longestLine)
+      const line = inbox.line(maxLineBytes)
       if (line !== undefined) {
         const request = skipped?.answer ?? readRequest(line)
         skipped = undefined
@@ -248,32 +248,32 @@ function inLines(inbox: Inbox, write: (lines: string) => void): Way {
       inbox.clear()
       return undefined
     },
-    endless: () =>
-      inbox.size + (skipped?.bytes ?? 0) > longestLine
-        ? { error: `a line is longer than ${longestLine} bytes`, offset: longestLine }
+    overflow: () =>
+      inbox.size + (skipped?.bytes ?? 0) > maxLineBytes
+        ? { error: `a line is longer than ${maxLineBytes} bytes`, offset: maxLineBytes }
         : undefined,
-    waiting: () => said.length,
+    waiting: () => output.length,
     text,
     deliver: (_, line) => text(line()),
     flush: () => {
-      if (said !== '') write(said)
-      said = ''
+      if (output !== '') write(output)
+      output = ''
     },
   }
 }
 
-function inFrames(inbox: Inbox, write: (frames: Buffer) => boolean): Way {
+function frameEncoding(inbox: Inbox, write: (frames: Buffer) => boolean): Encoding {
   const writer = new FrameWriter(write)
-  const endless = () =>
+  const overflow = () =>
     inbox.announced > longestFrame
       ? { error: `a frame is longer than ${longestFrame} bytes`, offset: longestFrame }
       : undefined
   return {
     next: () => {
-      const frame = endless() ? undefined : inbox.frame()
+      const frame = overflow() ? undefined : inbox.frame()
       return frame && readFrame(frame)
     },
-    endless,
+    overflow,
     waiting: () => writer.waiting,
     text: json => writer.text(json),
     deliver: delivery => writer.deliver(delivery),

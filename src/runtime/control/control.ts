@@ -11,12 +11,12 @@ import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
 import { countRequest } from '../host/garbage.ts'
-import { type Client, converse, longestLine, type Served } from './connection.ts'
+import { type Client, serveClient, maxLineBytes, type Served } from './connection.ts'
 import { Quota } from './quota.ts'
 
-const mostClients = 64
+const maxClients = 64
 /** The kernel's limit for the path of a unix socket. */
-const longestPath = 107
+const maxPathBytes = 107
 
 export type { Served } from './connection.ts'
 
@@ -32,22 +32,22 @@ export interface Control {
 export async function openControl(path: string, served: Served): Promise<Control> {
   checkPath(path)
   checkTrusted(path)
-  if (await answers(path)) throw new Error(`${path}: a node is already running here`)
+  if (await isListening(path)) throw new Error(`${path}: a node is already running here`)
   try {
     unlinkSync(path)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
   }
   const clients = new Map<number, Client>()
-  const quota = new Quota(longestLine)
+  const quota = new Quota(maxLineBytes)
   let last = 0
   const server = createServer(socket => {
     countRequest()
     const number = ++last
     socket.on('close', () => clients.delete(number))
-    clients.set(number, converse(socket, number, served, quota))
+    clients.set(number, serveClient(socket, number, served, quota))
   })
-  server.maxConnections = mostClients
+  server.maxConnections = maxClients
   await listen(server, path)
   return {
     tell: (client, line) => clients.get(client)?.tell(line),
@@ -83,7 +83,7 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
       if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
       else resolve(answer)
     })
-    socket.on('error', error => reject(explained(error)))
+    socket.on('error', error => reject(withCause(error)))
     socket.on('close', () => reject(new Error('the node closed the connection')))
   })
 }
@@ -101,7 +101,7 @@ export function follow(path: string, request: { readonly do: string }, tell: (li
       rest = lines.pop() ?? ''
       for (const line of lines) tell(JSON.parse(line) as Json)
     })
-    socket.on('error', error => reject(explained(error)))
+    socket.on('error', error => reject(withCause(error)))
     socket.on('close', () => resolve())
   })
 }
@@ -112,17 +112,17 @@ const causes: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'the node has died',
 }
 
-function explained(error: NodeJS.ErrnoException): Error {
+function withCause(error: NodeJS.ErrnoException): Error {
   const cause = causes[error.code ?? '']
   return cause === undefined ? error : Object.assign(error, { message: `${error.message}: ${cause}` })
 }
 
 function checkPath(path: string): void {
-  if (Buffer.byteLength(path) > longestPath)
-    throw new Error(`${path}: longer than the ${longestPath} bytes allowed for a socket path`)
+  if (Buffer.byteLength(path) > maxPathBytes)
+    throw new Error(`${path}: longer than the ${maxPathBytes} bytes allowed for a socket path`)
 }
 
-function answers(path: string): Promise<boolean> {
+function isListening(path: string): Promise<boolean> {
   return new Promise(resolve => {
     const socket = createConnection(path)
     socket.on('connect', () => {

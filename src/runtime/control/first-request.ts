@@ -3,9 +3,9 @@ import { Duplex } from 'node:stream'
 import { countGarbage } from '../host/garbage.ts'
 
 /** A scraper sends a line and a few headers. */
-export const longestHead = 8_192
+export const maxHeaderBytes = 8_192
 /** Input after the first request is read and discarded up to this size. Closing with unread input would reset the connection. */
-const mostDiscarded = 256 * 2 ** 10
+const maxDiscardedBytes = 256 * 2 ** 10
 
 /**
  * Calls `serve` with a connection that consists of the head of the socket's first HTTP request, and nothing else. Node's HTTP
@@ -15,16 +15,16 @@ export function onFirstRequest(socket: Socket, serve: (connection: Duplex) => vo
   let head: string | undefined = ''
   socket.on('data', (chunk: Buffer) => {
     countGarbage(chunk.length)
-    if (socket.bytesRead > mostDiscarded) socket.pause()
+    if (socket.bytesRead > maxDiscardedBytes) socket.pause()
     if (head === undefined) return
-    head += chunk.toString('latin1', 0, longestHead)
+    head += chunk.toString('latin1', 0, maxHeaderBytes)
     const end = /\r?\n\r?\n/.exec(head)
     if (end) {
       const connection = writingTo(socket)
       serve(connection)
       connection.push(head.slice(0, end.index + end[0].length), 'latin1')
       head = undefined
-    } else if (head.length >= longestHead) socket.destroy()
+    } else if (head.length >= maxHeaderBytes) socket.destroy()
   })
   socket.on('end', () => head === undefined || socket.destroy())
 }

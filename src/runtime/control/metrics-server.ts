@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, isIP, isIPv6, type Socket } from 'node:
 import { canonicalAddress } from '../../formats/addresses.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { countRequest } from '../host/garbage.ts'
-import { longestHead, onFirstRequest } from './first-request.ts'
+import { maxHeaderBytes, onFirstRequest } from './first-request.ts'
 
 export interface Listen {
   /** An IP address. */
@@ -27,7 +27,7 @@ interface Site {
   readonly local: boolean
 }
 
-const always = {
+const commonHeaders = {
   'content-type': 'text/plain; charset=utf-8',
   connection: 'close',
   'cache-control': 'no-store',
@@ -36,11 +36,11 @@ const always = {
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; frame-ancestors 'none'",
 }
 
-const mostConnections = 16
+const maxConnections = 16
 /** The time for the request to arrive, and then for the answer to be read, in milliseconds. */
-const patience = { request: 5_000, answer: 10_000 }
+const timeouts = { request: 5_000, answer: 10_000 }
 /** However many clients ask, a document is computed at most once in this time. */
-const freshMs = 1000
+const cacheMs = 1000
 
 /** Parses `[ADDRESS:]PORT`, with an IPv6 address in brackets. The default address is loopback. Returns `null` if invalid. */
 export function readListen(text: string): Listen | null {
@@ -70,7 +70,7 @@ export async function openMetrics(
   const all = Object.entries({ ...more, '/metrics': { type: 'text/plain; version=0.0.4', body: text } })
   const documents = new Map(all.map(([path, { type, body }]) => [path, { type, body: cached(body, clock) }]))
   const site = { documents, local: isLoopback(address) }
-  const http = createHttpServer({ maxHeaderSize: longestHead }, (request, response) => answer(request, response, site))
+  const http = createHttpServer({ maxHeaderSize: maxHeaderBytes }, (request, response) => answer(request, response, site))
   http.on('clientError', (_, connection) => connection.destroy())
   /** The open sockets, oldest first, each with the function that cancels its timeout. */
   const sockets = new Map<Socket, () => void>()
@@ -93,11 +93,11 @@ export async function openMetrics(
     countRequest()
     // Idle connections cannot lock a scraper out, nor cut its answer short.
     const open = [...sockets.keys()]
-    if (open.length >= mostConnections) drop(open.find(one => one.bytesWritten === 0) ?? (open[0] as Socket))
-    limit(socket, patience.request)
+    if (open.length >= maxConnections) drop(open.find(one => one.bytesWritten === 0) ?? (open[0] as Socket))
+    limit(socket, timeouts.request)
     socket.on('error', () => undefined).on('close', () => drop(socket))
     onFirstRequest(socket, connection => {
-      limit(socket, patience.answer)
+      limit(socket, timeouts.answer)
       http.emit('connection', connection)
     })
   })
@@ -117,7 +117,7 @@ export async function openMetrics(
 function cached(body: () => string | undefined, clock: Clock): () => Buffer | undefined {
   let last: { readonly bytes: Buffer; readonly at: number } | undefined
   return () => {
-    if (last && clock.now() - last.at < freshMs) return last.bytes
+    if (last && clock.now() - last.at < cacheMs) return last.bytes
     const text = body()
     last = text === undefined ? undefined : { bytes: Buffer.from(text), at: clock.now() }
     return last?.bytes
@@ -125,21 +125,21 @@ function cached(body: () => string | undefined, clock: Clock): () => Buffer | un
 }
 
 function answer(request: IncomingMessage, response: ServerResponse, { documents, local }: Site): void {
-  const say = (code: number, body: string | Buffer, headers: Readonly<Record<string, string>> = {}) => {
-    response.writeHead(code, { ...always, ...headers })
+  const respond = (code: number, body: string | Buffer, headers: Readonly<Record<string, string>> = {}) => {
+    response.writeHead(code, { ...commonHeaders, ...headers })
     response.end(request.method === 'HEAD' ? undefined : body)
   }
   const path = request.url?.split('?')[0] ?? ''
   const found = documents.get(path)
-  if (!found) say(404, 'metrics are at /metrics, and the status page is at /\n')
-  else if (request.method !== 'GET' && request.method !== 'HEAD') say(405, 'GET\n', { allow: 'GET, HEAD' })
+  if (!found) respond(404, 'metrics are at /metrics, and the status page is at /\n')
+  else if (request.method !== 'GET' && request.method !== 'HEAD') respond(405, 'GET\n', { allow: 'GET, HEAD' })
   // `/metrics` is exempt, because scrapers and their proxies send arbitrary host names.
   else if (local && path !== '/metrics' && !namesLoopback(request.headers.host))
-    say(403, 'the status page answers only to localhost and loopback addresses\n')
+    respond(403, 'the status page answers only to localhost and loopback addresses\n')
   else {
     const body = found.body()
-    if (body === undefined) say(503, 'the node is starting\n')
-    else say(200, body, { 'content-type': `${found.type}; charset=utf-8` })
+    if (body === undefined) respond(503, 'the node is starting\n')
+    else respond(200, body, { 'content-type': `${found.type}; charset=utf-8` })
   }
 }
 

@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
-import { sayViewEvent, type ViewEvent } from '../groups/view-names.ts'
+import { describeViewEvent, type ViewEvent } from '../groups/view-names.ts'
 import { type ViewStatus, viewStatus } from '../groups/view-status.ts'
 import { ringName } from '../ring/ring-name.ts'
 import type { LinkStatus } from '../ring/udp.ts'
@@ -37,11 +37,11 @@ export interface Status {
 }
 
 /** Logs a node's signals, and remembers its latest ring for the status. */
-export interface Narrator extends Listener {
+export interface EventLogger extends Listener {
   readonly status: (state: NodeState) => Omit<Status, 'node' | 'incarnation' | 'uptime' | 'counters' | 'satellites'>
 }
 
-export interface Remark {
+export interface LogEntry {
   /** The kind of the signal that caused the entry. */
   readonly event: string
   readonly text: string
@@ -63,10 +63,10 @@ interface QuorumChanged {
  * Logs one line for each notable signal. Known signals have their own wording, internal ones are skipped, and any other is logged by
  * its name.
  */
-export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
+export function narrator(node: Node, log: (entry: LogEntry) => void): EventLogger {
   let regular: Regular | undefined
   let quorum: QuorumChanged | undefined
-  const inner = new Set([
+  const internal = new Set([
     ...node.stack.machines.flatMap(one => one.hears.map(shape => shape.name)),
     'Sequenced',
     'Transitional',
@@ -91,7 +91,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     ...['ViewAnswer', 'ViewDeliver', 'ViewEvent', 'ViewDropped', 'ViewLeft', 'Judged'],
   ])
 
-  const remarks: Readonly<Record<string, (fields: unknown) => string | undefined>> = {
+  const formatters: Readonly<Record<string, (fields: unknown) => string | undefined>> = {
     Regular: fields => {
       regular = fields as Regular
       return `formed ring ${ringName(regular.ring)} with ${[...regular.members].join(' ')}`
@@ -104,7 +104,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
       if (before && before.quorate === now.quorate && before.total === now.total) return undefined
       return `${now.quorate ? 'quorate' : 'not quorate'}: ${votes}`
     },
-    Published: fields => sayViewEvent((fields as { readonly event: ViewEvent }).event),
+    Published: fields => describeViewEvent((fields as { readonly event: ViewEvent }).event),
     Adopted: fields => {
       const { satellite, parent } = fields as { readonly satellite: NodeId; readonly parent: NodeId }
       return parent === node.self ? `adopted satellite ${satellite}` : undefined
@@ -117,17 +117,17 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
       `satellite ${(fields as { readonly satellite: NodeId }).satellite} is not adopted: a member of the ring has its nodeid`,
     OlderParent: fields =>
       `node ${(fields as { readonly node: NodeId }).node} runs an older Muster: it takes no satellites, and its clients do not see them`,
-    GatherEntered: fields => `gathering: ${words((fields as { cause: string }).cause)}`,
+    GatherEntered: fields => `gathering: ${camelCaseToWords((fields as { cause: string }).cause)}`,
   }
 
   return {
     hears: kind => {
-      const remark = remarks[kind]
+      const format = formatters[kind]
       // Signals between machines are not logged.
-      if (!remark && inner.has(kind)) return undefined
+      if (!format && internal.has(kind)) return undefined
       return signal => {
-        const text = remark ? remark(signal) : words(kind)
-        if (text !== undefined) say({ event: kind, text })
+        const text = format ? format(signal) : camelCaseToWords(kind)
+        if (text !== undefined) log({ event: kind, text })
       }
     },
     status: state => {
@@ -136,7 +136,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
       return {
         ...(phase !== undefined && { phase }),
         ...(regular && { ring: ringName(regular.ring), members: [...regular.members] }),
-        ...(regular && votesNow(node, state)),
+        ...(regular && currentVotes(node, state)),
         ...(views && { views }),
       }
     },
@@ -144,7 +144,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
 }
 
 /** The vote counts and the ring on which they were decided, which may precede the latest ring. */
-function votesNow(node: Node, state: NodeState): Partial<Status> {
+function currentVotes(node: Node, state: NodeState): Partial<Status> {
   const report = quorumReport(node, state)
   if (!report) return {}
   const { verdict, undecided } = report
@@ -159,6 +159,6 @@ function votesNow(node: Node, state: NodeState): Partial<Status> {
 }
 
 /** Converts `TokenLostInCommit` to `token lost in commit`. */
-function words(name: string): string {
+function camelCaseToWords(name: string): string {
   return name.replace(/(?<=[a-z0-9])(?=[A-Z])/g, ' ').toLowerCase()
 }

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { longestTurn, Quota } from './quota.ts'
+import { maxTurnMs, Quota } from './quota.ts'
 
 const mebibyte = 2 ** 20
 
@@ -27,10 +27,10 @@ test('large requests are read one at a time, and a stalled one is evicted only w
   const { quota, all } = clients(2)
   const [first, second] = all as [(typeof all)[0], (typeof all)[0]]
   expect(quota.mayRead(first)).toBe(true)
-  vi.advanceTimersByTime(10 * longestTurn)
+  vi.advanceTimersByTime(10 * maxTurnMs)
   expect(quota.mayRead(second)).toBe(false)
   expect([first.evict.mock.calls.length, second.beginTurn.mock.calls.length]).toEqual([0, 0])
-  vi.advanceTimersByTime(longestTurn)
+  vi.advanceTimersByTime(maxTurnMs)
   expect(first.evict).toHaveBeenCalledOnce()
   quota.remove(first)
   expect([second.beginTurn.mock.calls.length, quota.mayRead(second)]).toEqual([1, true])

@@ -1,11 +1,11 @@
 /** A client with at most this many bytes of unread output is never throttled. */
 const allowance = 128 * 2 ** 10
 /** Above these amounts of unread output, for one client and for all together, a client's requests wait until it reads. */
-const manyUnread = { client: 2 ** 20, all: 4 * 2 ** 20 } as const
+const maxUnread = { client: 2 ** 20, all: 4 * 2 ** 20 } as const
 /** Bytes that may have been read beyond the longest request before it is refused. */
 const overshoot = 256 * 2 ** 10
 /** How long a client may take for a large request while another waits to send one, in milliseconds. */
-export const longestTurn = 5_000
+export const maxTurnMs = 5_000
 
 export interface Consumer {
   /** Bytes of output that the client has not read. */
@@ -21,14 +21,14 @@ export class Quota {
   readonly #consumers = new Set<Consumer>()
   /** The clients with a large request, in order of arrival. It is the first one's turn. */
   readonly #senders = new Set<Consumer>()
-  readonly #longestRequest: number
+  readonly #maxRequestBytes: number
   #timer: NodeJS.Timeout | undefined
   /** Successive turns share this buffer. It is freed after an idle period. */
   #memory: Buffer | undefined
   #idle: NodeJS.Timeout | undefined
 
-  constructor(longestRequest: number) {
-    this.#longestRequest = longestRequest
+  constructor(maxRequestBytes: number) {
+    this.#maxRequestBytes = maxRequestBytes
   }
 
   add(consumer: Consumer): void {
@@ -45,7 +45,7 @@ export class Quota {
     const own = consumer.unread()
     if (own <= allowance) return true
     return (
-      own <= manyUnread.client && [...this.#consumers].reduce((sum, one) => sum + one.unread(), 0) <= manyUnread.all
+      own <= maxUnread.client && [...this.#consumers].reduce((sum, one) => sum + one.unread(), 0) <= maxUnread.all
     )
   }
 
@@ -79,11 +79,11 @@ export class Quota {
     const consumer = this.#first()
     clearTimeout(this.#idle)
     if (!consumer) {
-      this.#idle = setTimeout(() => (this.#memory = undefined), longestTurn).unref()
+      this.#idle = setTimeout(() => (this.#memory = undefined), maxTurnMs).unref()
       return
     }
     // Only the pages that are written to take memory.
-    this.#memory ??= Buffer.allocUnsafeSlow(this.#longestRequest + overshoot)
+    this.#memory ??= Buffer.allocUnsafeSlow(this.#maxRequestBytes + overshoot)
     consumer.beginTurn(this.#memory)
   }
 
@@ -96,6 +96,6 @@ export class Quota {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined
       if (this.#senders.size > 1) this.#first()?.evict()
-    }, longestTurn).unref()
+    }, maxTurnMs).unref()
   }
 }

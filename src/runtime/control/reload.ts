@@ -36,7 +36,7 @@ export type Reread<Nodes> = Loaded<Nodes> | { readonly refused: string }
 /** The initial configuration of a node. `reread` loads the file again, or `text` instead of it. */
 export interface Configuration<Nodes> {
   readonly first: Loaded<Nodes>
-  readonly reread: (inForce: Loaded<Nodes>, text?: string) => Promise<Reread<Nodes>>
+  readonly reread: (current: Loaded<Nodes>, text?: string) => Promise<Reread<Nodes>>
 }
 
 export interface ReloadWatcher {
@@ -71,10 +71,10 @@ export interface ReloadParts<Nodes> {
 export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
   const { configuration, transport, command, log } = parts
   const watchers: ReloadWatcher[] = []
-  let inForce = configuration.first
+  let current = configuration.first
   let last: Promise<unknown> = Promise.resolve()
 
-  function inTurn(run: () => Promise<string | undefined>): Promise<string | undefined> {
+  function serialised(run: () => Promise<string | undefined>): Promise<string | undefined> {
     const result = last.then(run)
     last = result.catch(() => undefined)
     return result
@@ -82,7 +82,7 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
 
   async function prepare(text: string | undefined) {
     try {
-      const next = await configuration.reread(inForce, text)
+      const next = await configuration.reread(current, text)
       if ('refused' in next) return next
       const refused = parts.objection?.(next.nodes)
       if (refused !== undefined) return { refused }
@@ -93,7 +93,7 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
     }
   }
 
-  function tell(settings: MachineConfig, succeeded: boolean): string | undefined {
+  function notifyVotequorum(settings: MachineConfig, succeeded: boolean): string | undefined {
     const answer = command(rec({ kind: 'Reload', settings: rec(settings), succeeded }))
     if ('error' in answer) return answer.error
     return answer.result === 'Ok' ? undefined : `votequorum: ${answer.reason ?? answer.result}`
@@ -102,17 +102,17 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
   async function change(text?: string): Promise<string | undefined> {
     const prepared = await prepare(text)
     if ('refused' in prepared) {
-      tell(inForce.settings, false)
+      notifyVotequorum(current.settings, false)
       return prepared.refused
     }
     const { next, keys, links } = prepared
-    const refused = tell(next.settings, true)
+    const refused = notifyVotequorum(next.settings, true)
     if (refused !== undefined) {
       await links?.abandon()
       return refused
     }
-    if (!same(rec(next.totem), rec(inForce.totem))) parts.configure('Evs', next.totem)
-    inForce = next
+    if (!same(rec(next.totem), rec(current.totem))) parts.configure('Evs', next.totem)
+    current = next
     if (keys) transport.rekey(keys, next.wire.knet)
     links?.commit()
     parts.relist(next.nodes)
@@ -122,16 +122,16 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
   async function reload(): Promise<string | undefined> {
     for (const one of watchers) one.began()
     const why = await change()
-    const what = inForce.wire.keyfiles ? 'configuration and keys were' : 'the configuration was'
+    const what = current.wire.keyfiles ? 'configuration and keys were' : 'the configuration was'
     log('reload', why === undefined ? `${what} reloaded` : `reload rejected: ${why}`)
-    for (const one of watchers) one.ended(why === undefined ? inForce.source : undefined)
+    for (const one of watchers) one.ended(why === undefined ? current.source : undefined)
     return why
   }
 
   return {
-    source: () => inForce.source,
-    reload: () => inTurn(reload),
-    apply: text => inTurn(() => change(text)),
+    source: () => current.source,
+    reload: () => serialised(reload),
+    apply: text => serialised(() => change(text)),
     watch: watcher => void watchers.push(watcher),
   }
 }

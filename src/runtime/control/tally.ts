@@ -25,7 +25,7 @@ export interface TallyCounts {
 export function createTally(): Tally {
   const counts = { steps: 0, tokens: 0, deliveries: 0, rings: 0, gathers: 0, quorumChanges: 0 }
   let quorate = false
-  const told: Readonly<Record<string, (signal: Named) => void>> = {
+  const handlers: Readonly<Record<string, (signal: Named) => void>> = {
     Deliver: () => counts.deliveries++,
     Regular: () => counts.rings++,
     GatherEntered: () => counts.gathers++,
@@ -41,7 +41,7 @@ export function createTally(): Tally {
       const first = parts[0]
       if (first?.input.kind === 'message' && first.input.message.kind === 'Token' && !first.refused) counts.tokens++
     },
-    hears: kind => told[kind],
+    hears: kind => handlers[kind],
     counts: () => ({ ...counts }),
   }
 }

@@ -1,14 +1,14 @@
 import type { NodeStep, Stack } from '../../core/stack.ts'
 
 /** A machine's answer to one request: a name of cs_error_t without its prefix, or the reason why no machine answered. */
-export type Said = { readonly result: string } | { readonly error: string }
+export type Answer = { readonly result: string } | { readonly error: string }
 
 /** Submits messages in order until one is refused. `taken` counts the accepted ones. */
-export function handed(bodies: readonly string[], give: (body: string) => Said): Said & { readonly taken: number } {
+export function submitAll(bodies: readonly string[], submit: (body: string) => Answer): Answer & { readonly taken: number } {
   let taken = 0
   for (const body of bodies) {
-    const said = give(body)
-    if ('error' in said || said.result !== 'Ok') return { ...said, taken }
+    const answer = submit(body)
+    if ('error' in answer || answer.result !== 'Ok') return { ...answer, taken }
     taken++
   }
   return { result: 'Ok', taken }

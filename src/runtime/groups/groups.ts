@@ -11,7 +11,7 @@ import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
 import type { GroupRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
-import { handed, type Said } from './answers.ts'
+import { submitAll, type Answer } from './answers.ts'
 import type { Listener } from './listeners.ts'
 
 /** Connects this node's clients of process groups to `spec/cpg.mu`. */
@@ -40,10 +40,10 @@ const reasons: Readonly<Record<string, string>> = {
   ProcDown: 'procdown',
 }
 
-interface Told {
+interface ForClients {
   readonly clients: Iterable<number>
 }
-interface Deliver extends Told, DeliveryParts {}
+interface Deliver extends ForClients, DeliveryParts {}
 interface Address {
   readonly node: NodeId
   readonly pid: number
@@ -51,13 +51,13 @@ interface Address {
 interface Change extends Address {
   readonly reason: string
 }
-interface Confchg extends Told {
+interface Confchg extends ForClients {
   readonly group: string
   readonly members: Iterable<Address>
   readonly left: Iterable<Change>
   readonly joined: Iterable<Change>
 }
-interface TotemConfchg extends Told {
+interface TotemConfchg extends ForClients {
   readonly ring: { readonly rep: NodeId; readonly seq: number }
   readonly members: Iterable<NodeId>
 }
@@ -68,24 +68,24 @@ const mcast = maker<Rec & Named & Readonly<Record<string, string | number>>>('ki
 export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
   let answer: string | undefined
   /** Caches the JSON name of the group of the last delivery. */
-  let named = { group: '', json: '""' }
+  let lastGroup = { group: '', json: '""' }
 
   function ask(client: number, request: GroupRequest): Json {
-    if (request.do !== 'send') return give(signalOf(client, request))
-    return handed(request.bodies, body => give(mcast({ kind: 'CpgMcast', client, body, size: body.length })))
+    if (request.do !== 'send') return submit(signalOf(client, request))
+    return submitAll(request.bodies, body => submit(mcast({ kind: 'CpgMcast', client, body, size: body.length })))
   }
 
-  function give(signal: Named): Said {
+  function submit(signal: Named): Answer {
     answer = undefined
     if (!hear(signal)) return { error: 'this node has no process groups' }
     return answer === undefined ? { error: 'the node has stopped' } : { result: answer }
   }
 
-  function answered(signal: Named): void {
+  function onAnswer(signal: Named): void {
     answer = (signal as unknown as { readonly result: string }).result
   }
 
-  function delivered(signal: Named): void {
+  function onDeliver(signal: Named): void {
     const delivery = signal as unknown as Deliver
     let line: string | undefined
     deliver(delivery.clients, delivery, () => {
@@ -94,28 +94,28 @@ export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
     })
   }
 
-  const told = (eventOf: (signal: Named) => Json) => (signal: Named) => {
+  const broadcast = (eventOf: (signal: Named) => Json) => (signal: Named) => {
     const line = JSON.stringify(eventOf(signal))
-    for (const client of (signal as unknown as Told).clients) tell(client, line)
+    for (const client of (signal as unknown as ForClients).clients) tell(client, line)
   }
 
   /** Builds the same text as `JSON.stringify`, but faster: numbers and base64 need no escaping, and the group seldom changes. */
   function deliverLine({ group, node, pid, parts }: DeliveryParts): string {
-    if (group !== named.group) named = { group, json: JSON.stringify(nameOf(group)) }
+    if (group !== lastGroup.group) lastGroup = { group, json: JSON.stringify(nameOf(group)) }
     const body = Buffer.from([...parts].join(''), 'latin1').toString('base64')
-    return `{"event":"deliver","group":${named.json},"node":${node},"pid":${pid},"body":"${body}"}`
+    return `{"event":"deliver","group":${lastGroup.json},"node":${node},"pid":${pid},"body":"${body}"}`
   }
 
-  const hearing: Readonly<Record<string, (signal: Named) => void>> = {
-    CpgAnswer: answered,
-    CpgDeliver: delivered,
-    CpgConfchg: told(configurationOf),
-    CpgTotemConfchg: told(ringOf),
+  const handlers: Readonly<Record<string, (signal: Named) => void>> = {
+    CpgAnswer: onAnswer,
+    CpgDeliver: onDeliver,
+    CpgConfchg: broadcast(configurationOf),
+    CpgTotemConfchg: broadcast(ringOf),
   }
   return {
     ask,
     gone: client => void hear(rec({ kind: 'CpgFinalize', client })),
-    hears: kind => hearing[kind],
+    hears: kind => handlers[kind],
   }
 }
 

@@ -13,7 +13,7 @@ export function together(listeners: readonly Listener[]): Listener {
       const all = listeners.flatMap(one => one.hears(kind) ?? [])
       if (all.length === 0) return undefined
       return signal => {
-        for (const hear of all) hear(signal)
+        for (const handle of all) handle(signal)
       }
     },
   }
@@ -23,7 +23,7 @@ export function together(listeners: readonly Listener[]): Listener {
 export function listening(listeners: readonly Listener[]): (step: NodeStep) => void {
   const known = new Map<string, readonly ((signal: Named) => void)[]>()
 
-  function hearers(kind: string): readonly ((signal: Named) => void)[] {
+  function handlersOf(kind: string): readonly ((signal: Named) => void)[] {
     let all = known.get(kind)
     if (!all) {
       all = listeners.flatMap(one => one.hears(kind) ?? [])
@@ -38,7 +38,7 @@ export function listening(listeners: readonly Listener[]): (step: NodeStep) => v
       for (let j = 0; j < effects.length; j++) {
         const effect = effects[j] as (typeof effects)[number]
         if (effect.kind !== 'emit') continue
-        const all = hearers(effect.signal.kind)
+        const all = handlersOf(effect.signal.kind)
         for (let k = 0; k < all.length; k++) all[k]?.(effect.signal)
       }
     }

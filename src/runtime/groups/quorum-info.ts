@@ -122,7 +122,7 @@ function memberOf(node: NodeId, name: string, info: QuorumInfo | undefined): Quo
 
 /** The flags, named and ordered as in corosync-quorumtool. */
 export function flagsOf(info: QuorumInfo): string[] {
-  const words: readonly (readonly [word: string, on: boolean])[] = [
+  const flags: readonly (readonly [name: string, on: boolean])[] = [
     ['2Node', info.twoNode],
     ['Quorate', info.quorate],
     ['WaitForAll', info.waitForAll],
@@ -131,5 +131,5 @@ export function flagsOf(info: QuorumInfo): string[] {
     ['AllowDownscale', info.allowDownscale],
     ['Qdevice', info.flags.has('DeviceRegistered')],
   ]
-  return words.flatMap(([word, on]) => (on ? [word] : []))
+  return flags.flatMap(([name, on]) => (on ? [name] : []))
 }

@@ -51,7 +51,7 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
   const { self, stack } = node
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
   /** Collects the answer while a request's step runs. */
-  let heard: { answer?: Answered; reason?: string } | undefined
+  let pending: { answer?: Answered; reason?: string } | undefined
   let stepped = false
   /** Resolves the pending device registration when the ring delivers it. At most one is pending. */
   let registering: ((answer: QuorumAnswer) => void) | undefined
@@ -63,21 +63,21 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
   const status = () => statusOf(ownDevice ? 'newest' : 'decided')
 
   /** Returns the machine's answer to a signal, or `undefined` if it gives none in that step. */
-  function give(signal: Named): QuorumAnswer | undefined {
-    const given: { answer?: Answered; reason?: string } = {}
-    heard = given
+  function submit(signal: Named): QuorumAnswer | undefined {
+    const outcome: { answer?: Answered; reason?: string } = {}
+    pending = outcome
     stepped = false
     const taken = hear(signal)
-    heard = undefined
+    pending = undefined
     if (!taken) return noVotequorum
     if (!stepped) return { error: 'the node has stopped' }
-    if (!given.answer) return undefined
-    const refused = given.answer.answer !== 'Ok' && given.reason !== undefined
-    return { result: given.answer.answer, ...(refused && { reason: given.reason }) }
+    if (!outcome.answer) return undefined
+    const refused = outcome.answer.answer !== 'Ok' && outcome.reason !== undefined
+    return { result: outcome.answer.answer, ...(refused && { reason: outcome.reason }) }
   }
 
   function register(name: string): QuorumAnswer | Promise<QuorumAnswer> {
-    const answer = give(rec({ kind: 'RegisterDevice', name }))
+    const answer = submit(rec({ kind: 'RegisterDevice', name }))
     if (answer) return answer
     return new Promise(resolve => {
       registering = resolve
@@ -92,7 +92,7 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
   }
 
   /** Sends watchers the status if it has changed. The changes of many steps are coalesced. */
-  function look(): void {
+  function notifyWatchers(): void {
     due = false
     if (watching.size === 0) return
     const now = JSON.stringify(status())
@@ -124,12 +124,12 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
   function command(signal: Named): QuorumAnswer {
     if (fixedVotes !== undefined && signal.kind === 'SetNodeVotes')
       return { result: 'NotSupported', reason: fixedVotes }
-    return give(signal) ?? { result: 'Ok' }
+    return submit(signal) ?? { result: 'Ok' }
   }
 
-  function note(signal: Named): void {
+  function onAnswered(signal: Named): void {
     const answer = signal as unknown as Answered
-    if (heard) heard.answer = answer
+    if (pending) pending.answer = answer
     else if (answer.request === 'Register') {
       registering?.({ result: answer.answer })
       registering = undefined
@@ -140,17 +140,17 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
     ask: (client, request) => ask(client, request) as Json | Promise<Json>,
     command,
     register,
-    hears: kind => (kind === 'Answered' ? note : undefined),
+    hears: kind => (kind === 'Answered' ? onAnswered : undefined),
     gone: client => void watching.delete(client),
     observe: step => {
       stepped = true
-      const reason = heard && refusalOf(stack, step, machine)
-      if (heard && reason !== undefined) heard.reason = reason
+      const reason = pending && refusalOf(stack, step, machine)
+      if (pending && reason !== undefined) pending.reason = reason
       const state = step.state[machine]
       if (due || watching.size === 0 || state === seen) return
       seen = state
       due = true
-      clock.soon(look)
+      clock.soon(notifyWatchers)
     },
   }
 }

@@ -47,25 +47,25 @@ export function viewName({ lineage, generation }: ViewId): { readonly lineage: s
 }
 
 /** Formats an event for the log. Events that the ring and quorum already log, and those of an empty group, give `undefined`. */
-export function sayViewEvent(event: ViewEvent): string | undefined {
+export function describeViewEvent(event: ViewEvent): string | undefined {
   switch (event.kind) {
     case 'Installs':
-      return `${sayView(event.view.id)} of ${sayNodes(event.view)}`
+      return `${describeView(event.view.id)} of ${describeMembers(event.view)}`
     case 'Blocks':
       return event.reason === 'Nobody' ? undefined : `no view: ${reasons[event.reason] ?? event.reason}`
     case 'Evicts':
-      return `evicted (${causes[event.cause] ?? event.cause}): ${sayView(event.view.id)} continues with ${sayNodes(event.view)}`
+      return `evicted (${causes[event.cause] ?? event.cause}): ${describeView(event.view.id)} continues with ${describeMembers(event.view)}`
     default:
       return undefined
   }
 }
 
 /** `view 3 of lineage 1.2c/0` */
-export function sayView(id: ViewId): string {
+export function describeView(id: ViewId): string {
   const { lineage, generation } = viewName(id)
   return `view ${generation} of lineage ${lineage}`
 }
 
-function sayNodes({ members }: View): string {
+function describeMembers({ members }: View): string {
   return [...members].map(([node]) => node).join(' ')
 }

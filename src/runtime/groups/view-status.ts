@@ -36,16 +36,16 @@ interface Filter {
 
 /** From the states of `Views` and `ViewFilter`; `undefined` when the node has no group with views. */
 export function viewStatus({ stack, contexts }: Node, state: NodeState): ViewStatus | undefined {
-  const place = (name: string) => stack.machines.findIndex(one => one.name === name)
-  const config = contexts[place('Views')]?.config as { readonly group: string | null } | undefined
-  const filter = state[place('ViewFilter')] as unknown as Filter | undefined
+  const indexOf = (name: string) => stack.machines.findIndex(one => one.name === name)
+  const config = contexts[indexOf('Views')]?.config as { readonly group: string | null } | undefined
+  const filter = state[indexOf('ViewFilter')] as unknown as Filter | undefined
   if (!filter || config === undefined || config.group === null) return undefined
   const { phase, reason, standing, view } = filter
-  const reports = [...filter.reports].map(([node, said]) => ({
-    ...{ node, standing: lower(said.standing) as ViewStatus['standing'] },
-    ...(said.view && { view: viewName(said.view.id) }),
+  const reports = [...filter.reports].map(([node, report]) => ({
+    ...{ node, standing: lower(report.standing) as ViewStatus['standing'] },
+    ...(report.view && { view: viewName(report.view.id) }),
   }))
-  const said = new Set(reports.map(one => one.node))
+  const reported = new Set(reports.map(one => one.node))
   return {
     group: Buffer.from(bytesOfLatin1(config.group)).toString('utf8'),
     phase: lower(phase) as ViewStatus['phase'],
@@ -53,7 +53,7 @@ export function viewStatus({ stack, contexts }: Node, state: NodeState): ViewSta
     standing: lower(standing) as ViewStatus['standing'],
     ...(view && { view: { ...viewName(view.id), members: [...view.members].map(([node]) => node) } }),
     reports,
-    waitsFor: phase === 'Exchanging' ? [...filter.members].filter(node => !said.has(node)) : [],
+    waitsFor: phase === 'Exchanging' ? [...filter.members].filter(node => !reported.has(node)) : [],
   }
 }
 

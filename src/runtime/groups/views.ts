@@ -6,7 +6,7 @@ import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
 import type { ViewRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
-import { handed, refusalOf, type Said } from './answers.ts'
+import { submitAll, refusalOf, type Answer } from './answers.ts'
 import type { Listener } from './listeners.ts'
 import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
 
@@ -34,47 +34,47 @@ interface Position {
 }
 
 /** The outcome of a request, collected while its step runs. */
-interface Heard {
+interface Outcome {
   answer?: string
   refusal?: string
 }
 
 export function createViews({ node, hear, tell }: ViewPorts): Views {
   const filter = node.stack.machines.findIndex(one => one.name === 'ViewFilter')
-  let heard: Heard | undefined
+  let pending: Outcome | undefined
 
-  function give(signal: Named): Heard | undefined {
-    const given: Heard = {}
-    heard = given
+  function submit(signal: Named): Outcome | undefined {
+    const outcome: Outcome = {}
+    pending = outcome
     const taken = hear(signal)
-    heard = undefined
-    return taken ? given : undefined
+    pending = undefined
+    return taken ? outcome : undefined
   }
 
   /** Names the partition with this node as the one that continues. `ViewFilter` decides whether that is allowed. */
-  function name(winner: NodeId): Json {
-    const given = give(rec({ kind: 'Name', winner }))
-    if (!given) return noViews
-    return given.refusal === undefined ? { result: 'Ok' } : { error: given.refusal }
+  function nameWinner(winner: NodeId): Json {
+    const outcome = submit(rec({ kind: 'Name', winner }))
+    if (!outcome) return noViews
+    return outcome.refusal === undefined ? { result: 'Ok' } : { error: outcome.refusal }
   }
 
   function ask(client: number, request: ViewRequest): Json {
-    if (request.do === 'view-name') return name(request.node)
+    if (request.do === 'view-name') return nameWinner(request.node)
     if (request.do !== 'view-send') return answer(signalOf(client, request))
-    return handed(request.bodies, body => answer(rec({ kind: 'ViewSend', client, body, size: body.length })))
+    return submitAll(request.bodies, body => answer(rec({ kind: 'ViewSend', client, body, size: body.length })))
   }
 
-  function answer(signal: Named): Said {
-    const given = give(signal)
-    if (!given) return noViews
-    return given.answer === undefined ? { error: 'the node has stopped' } : { result: given.answer }
+  function answer(signal: Named): Answer {
+    const outcome = submit(signal)
+    if (!outcome) return noViews
+    return outcome.answer === undefined ? { error: 'the node has stopped' } : { result: outcome.answer }
   }
 
-  function answered(signal: Named): void {
-    if (heard) heard.answer = (signal as unknown as { readonly result: string }).result
+  function onAnswer(signal: Named): void {
+    if (pending) pending.answer = (signal as unknown as { readonly result: string }).result
   }
 
-  function told(signal: Named): void {
+  function forward(signal: Named): void {
     const event = eventOf(signal)
     if (event) tell((signal as unknown as { readonly client: number }).client, JSON.stringify(event))
   }
@@ -82,10 +82,10 @@ export function createViews({ node, hear, tell }: ViewPorts): Views {
   return {
     ask,
     gone: client => void hear(rec({ kind: 'ViewFinalize', client })),
-    hears: kind => (kind === 'ViewAnswer' ? answered : events.has(kind) ? told : undefined),
+    hears: kind => (kind === 'ViewAnswer' ? onAnswer : events.has(kind) ? forward : undefined),
     observe: step => {
-      const refusal = heard && refusalOf(node.stack, step, filter)
-      if (heard && refusal !== undefined) heard.refusal = refusal
+      const refusal = pending && refusalOf(node.stack, step, filter)
+      if (pending && refusal !== undefined) pending.refusal = refusal
     },
   }
 }

@@ -26,7 +26,7 @@ export const realFiles: Files = {
   append: (file, text) =>
     writeSynced(openTrusted(file, constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT), text),
   rename: (from, to) => renameSync(from, to),
-  syncFolder: folder => closing(openSync(folder, 'r'), fsyncSync),
+  syncFolder: folder => withDescriptor(openSync(folder, 'r'), fsyncSync),
 }
 
 /** Replaces a file atomically: a crash at any instant leaves the old file or the new one. */
@@ -37,14 +37,14 @@ export function replaceFile(files: Files, file: string, text: string): void {
 }
 
 function writeSynced(handle: number, text: string): void {
-  closing(handle, () => {
+  withDescriptor(handle, () => {
     // Unlike `writeSync`, this continues after a short write, so a full disk causes an error.
     writeFileSync(handle, text)
     fsyncSync(handle)
   })
 }
 
-function closing(handle: number, use: (handle: number) => void): void {
+function withDescriptor(handle: number, use: (handle: number) => void): void {
   try {
     use(handle)
   } finally {

@@ -7,10 +7,10 @@ import { runInNewContext } from 'node:vm'
 const policies = { usual: { factor: 2, percent: 50 }, frugal: { factor: 1, percent: 10 } } as const
 const collectAfter = 4 * 2 ** 20
 const flood = { requests: 50, ms: 1000 } as const
-const calmMs = 10_000
+const floodCooldownMs = 10_000
 
 let policy: keyof typeof policies = 'usual'
-let calm: NodeJS.Timeout | undefined
+let floodTimer: NodeJS.Timeout | undefined
 let requests = { count: 0, since: 0 }
 let uncollected = 0
 let collect: ((options: { readonly type: 'minor' }) => void) | undefined
@@ -18,17 +18,17 @@ let collect: ((options: { readonly type: 'minor' }) => void) | undefined
 /** Sets how the heap grows while there is no flood. */
 export function setHeapPolicy(name: keyof typeof policies): void {
   policy = name
-  apply(calm ? 'frugal' : name)
+  apply(floodTimer ? 'frugal' : name)
 }
 
 /** Keeps the heap small for the next seconds. */
 export function noteFlood(): void {
-  if (calm) return void calm.refresh()
+  if (floodTimer) return void floodTimer.refresh()
   apply('frugal')
-  calm = setTimeout(() => {
-    calm = undefined
+  floodTimer = setTimeout(() => {
+    floodTimer = undefined
     apply(policy)
-  }, calmMs).unref()
+  }, floodCooldownMs).unref()
 }
 
 /** Counts a client's query or connection, to notice a flood of them. */

@@ -49,7 +49,7 @@ export interface Host {
   readonly halted: () => Error | undefined
 }
 
-export interface Life {
+export interface HostOptions {
   /** The number of earlier starts of the node. */
   readonly incarnation: number
   /** The durable state that the previous incarnation stored. */
@@ -64,28 +64,28 @@ export interface Life {
  * Creates the step loop: take an input, run the node step, record it, save the durable state if it changed, then perform the effects
  * in order. So a crash never loses state on which a sent message depends. The host's only choice is when a ranged timer fires.
  */
-export function createHost(node: Node, ports: Ports, life: Life): Host {
+export function createHost(node: Node, ports: Ports, options: HostOptions): Host {
   const awaits = whyAwaits(node.stack)
   if (awaits) throw new Error(awaits)
-  let state = initialState(node, life.kept)
-  let kept = life.kept
+  let state = initialState(node, options.kept)
+  let kept = options.kept
   let configured = node
   const { record, traceTime = ports.now } = ports
-  const trace = record && recorder(node, state, life)
+  const trace = record && recorder(node, state, options)
   let running = false
   let stepping = false
   let halted: Error | undefined
   const waiting: OutsideInput[] = []
-  const timers = new Map<string, Running>()
-  let asked: Remaining[] = []
+  const timers = new Map<string, RunningTimer>()
+  let timerReadings: Remaining[] = []
   let readAt: number | undefined
   let before: { readonly signal: string; readonly look: typeof sendEarly } | undefined
   /** The number of this step's effects that `sendEarly` has processed, or -1 until it is called. */
-  let early = -1
-  const sameDurable = comparingDurable(node)
+  let earlyEffects = -1
+  const sameDurable = durableComparator(node)
 
   /** An input that arrives during a step, from a port that calls back synchronously, waits until the step ends. */
-  function take(input: OutsideInput): void {
+  function enqueue(input: OutsideInput): void {
     if (!running) return
     waiting.push(input)
     if (stepping) return
@@ -100,53 +100,53 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   function step(outside: OutsideInput): void {
     const { input, machine } = outside
     try {
-      const made = nodeStep(configured, state, input, { machine, left, before })
-      if (trace) write(trace, timed(outside), made)
-      if (asked.length > 0) asked = []
-      state = made.state
+      const result = nodeStep(configured, state, input, { machine, left, before })
+      if (trace) write(trace, withTimerReadings(outside), result)
+      if (timerReadings.length > 0) timerReadings = []
+      state = result.state
       save()
-      ports.observe(made)
+      ports.observe(result)
       let at = 0
-      for (const { machine: by, effect } of made.effects)
-        if (at++ >= early || effect.kind !== 'send') perform(by, effect)
+      for (const { machine: by, effect } of result.effects)
+        if (at++ >= earlyEffects || effect.kind !== 'send') perform(by, effect)
     } catch (error) {
       // After a runtime error in the spec or a disk failure, the node must not send anything more.
       halt(error instanceof Error ? error : new Error(String(error)))
       if (!(error instanceof Breach) && !(error instanceof PortError)) throw error
     } finally {
       readAt = undefined
-      early = -1
+      earlyEffects = -1
     }
   }
 
   function sendEarly(step: Pick<NodeStep, 'state' | 'effects'>): void {
-    if (early >= 0) return
-    early = kept && sameDurable(kept, step.state) ? step.effects.length : 0
-    for (const { machine, effect } of step.effects.slice(0, early)) if (effect.kind === 'send') perform(machine, effect)
+    if (earlyEffects >= 0) return
+    earlyEffects = kept && sameDurable(kept, step.state) ? step.effects.length : 0
+    for (const { machine, effect } of step.effects.slice(0, earlyEffects)) if (effect.kind === 'send') perform(machine, effect)
   }
 
   /** Adds the step's timer readings to the recorded input, because a replay has no clock. */
-  function timed(outside: OutsideInput): OutsideInput {
+  function withTimerReadings(outside: OutsideInput): OutsideInput {
     const { input } = outside
-    return asked.length === 0 || input.kind === 'start' ? outside : { ...outside, input: { ...input, left: asked } }
+    return timerReadings.length === 0 || input.kind === 'start' ? outside : { ...outside, input: { ...input, left: timerReadings } }
   }
 
   function left(machine: number, timer: Named): number {
     const running = timers.get(`${machine} ${key(timer)}`)
     readAt ??= ports.now()
     const ms = running ? Math.max(0, Math.floor(running.due - readAt)) : 0
-    asked.push({ machine, timer, ms })
+    timerReadings.push({ machine, timer, ms })
     return ms
   }
 
-  function write(trace: Recorder, outside: OutsideInput, made: NodeStep): void {
+  function write(trace: Recorder, outside: OutsideInput, result: NodeStep): void {
     const now = traceTime()
     if (outside.input.kind !== 'start') ports.rotate?.(() => trace.resumption(configured))
-    record?.(outside.input.kind === 'start' ? trace.start(now, made, life.kept) : trace.step(now, outside, made))
+    record?.(outside.input.kind === 'start' ? trace.start(now, result, options.kept) : trace.step(now, outside, result))
   }
 
   /** Writes a trace line that belongs to no step. */
-  function note(line: string): void {
+  function writeLine(line: string): void {
     try {
       record?.(line)
     } catch (error) {
@@ -185,14 +185,14 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
     disarm(name)
     const now = ports.now()
     const ms = (least < most ? ports.choose(least, most) : least) - (now - (readAt ?? now))
-    const running: Running = {
+    const running: RunningTimer = {
       due: now + ms,
       stop: ports.after(Math.max(0, ms), () => {
         // The timer may have been cancelled or rearmed while this callback was queued.
         if (timers.get(name) !== running) return
         timers.delete(name)
         // Leaving a phase can disarm a timer without a `cancel` effect, so the machine's state decides whether it is armed.
-        if (state[machine]?.armed.has(timer)) take({ machine, input: { kind: 'timer', timer } })
+        if (state[machine]?.armed.has(timer)) enqueue({ machine, input: { kind: 'timer', timer } })
       }),
     }
     timers.set(name, running)
@@ -213,7 +213,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
     if (!running) return
     halted = why
     end()
-    life.onHalt(why)
+    options.onHalt(why)
   }
 
   return {
@@ -228,46 +228,46 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
     start: () => {
       if (running || halted) throw new Error('a host starts once')
       running = true
-      if (trace) note(trace.header())
-      take({ input: { kind: 'start' } })
+      if (trace) writeLine(trace.header())
+      enqueue({ input: { kind: 'start' } })
     },
     deliver: (from, message) => {
       const input = { kind: 'message', from, message } as const
       if (takers(node.stack, input).length === 0) return false
-      take({ input })
+      enqueue({ input })
       return true
     },
     hear: signal => {
       const input = { kind: 'signal', signal } as const
       if (takers(node.stack, input).length === 0) return false
-      take({ input })
+      enqueue({ input })
       return true
     },
     fire: (name, timer) => {
       const machine = node.stack.machines.findIndex(one => one.name === name)
       if (!state[machine]?.armed.has(timer)) return false
       disarm(`${machine} ${key(timer)}`)
-      take({ machine, input: { kind: 'timer', timer } })
+      enqueue({ machine, input: { kind: 'timer', timer } })
       return true
     },
     configure: (machine, fields) => {
       const input = encodeConfigure(node, machine, fields)
-      const made = reconfigured(configured, input)
-      if ('why' in made) throw new TypeError(made.why)
-      configured = made
-      if (running && trace) note(trace.configure(traceTime(), input))
+      const result = reconfigured(configured, input)
+      if ('why' in result) throw new TypeError(result.why)
+      configured = result
+      if (running && trace) writeLine(trace.configure(traceTime(), input))
     },
     sendBefore: signal => {
       if (!trace) before = { signal, look: sendEarly }
     },
     stop: orderly => {
-      if (running && orderly && trace) note(trace.stop(traceTime()))
+      if (running && orderly && trace) writeLine(trace.stop(traceTime()))
       end()
     },
   }
 }
 
-interface Running {
+interface RunningTimer {
   /** The deadline on the clock of `Ports.now`. */
   readonly due: number
   readonly stop: () => void
@@ -282,7 +282,7 @@ export class PortError extends Error {
 }
 
 /** Returns a function that compares the durable fields of two states of this node. */
-function comparingDurable(node: Node): (before: NodeState, after: NodeState) => boolean {
+function durableComparator(node: Node): (before: NodeState, after: NodeState) => boolean {
   const durable = node.stack.machines.flatMap((machine, i) => {
     const names = machine.state.filter(field => field.durable).map(field => field.name)
     return names.length > 0 ? [{ machine: i, names }] : []

@@ -12,39 +12,39 @@ import { type Files, replaceFile } from './files.ts'
  */
 
 /** Describes the committed prefix of the file `NAME.SLOT`. `length` is in UTF-16 code units. */
-export interface Seal {
+export interface CommitRecord {
   readonly slot: 'a' | 'b'
   readonly length: number
   readonly sha256: string
 }
 
 export interface Journal {
-  readonly seal: () => Seal
+  readonly commitRecord: () => CommitRecord
   /** Appends a delta. Returns `false` if the deltas would outgrow the snapshot, or appending is unsupported: begin a new journal. */
   readonly add: (state: NodeState) => boolean
 }
 
-export const journalFile = (file: string, slot: Seal['slot']): string => `${file}.${slot}`
+export const journalFile = (file: string, slot: CommitRecord['slot']): string => `${file}.${slot}`
 
 /** `snapshot` is the JSON of `state`. `slot` must differ from the slot in the commit record on disk. */
 export function beginJournal(
   { files, file, stack }: { readonly files: Files; readonly file: string; readonly stack: Stack },
-  slot: Seal['slot'],
-  { state, whole }: { readonly state: NodeState; readonly whole: string },
+  slot: CommitRecord['slot'],
+  { state, snapshot }: { readonly state: NodeState; readonly snapshot: string },
 ): Journal {
   const name = journalFile(file, slot)
-  const hash: Hash = createHash('sha256').update(`${whole}\n`)
-  const first = whole.length + 1
-  let [length, last] = [first, state]
+  const hash: Hash = createHash('sha256').update(`${snapshot}\n`)
+  const snapshotLength = snapshot.length + 1
+  let [length, last] = [snapshotLength, state]
   // A power loss must not restore an older commit record that names this slot.
   files.syncFolder(path.dirname(file))
-  replaceFile(files, name, `${whole}\n`)
+  replaceFile(files, name, `${snapshot}\n`)
   return {
-    seal: () => ({ slot, length, sha256: hash.copy().digest('hex') }),
+    commitRecord: () => ({ slot, length, sha256: hash.copy().digest('hex') }),
     add: now => {
       if (!files.append) return false
       const line = `${JSON.stringify(differences(stack, last, now))}\n`
-      if (length + line.length > 2 * first) return false
+      if (length + line.length > 2 * snapshotLength) return false
       files.append(name, line)
       hash.update(line)
       length += line.length
@@ -55,10 +55,10 @@ export function beginJournal(
 }
 
 /** Applies the deltas to the snapshot. Returns `undefined` if the text does not match the committed checksum. */
-export function replayed(text: string, { length, sha256 }: Seal): Json | undefined {
-  const sealed = text.slice(0, length)
-  if (createHash('sha256').update(sealed).digest('hex') !== sha256) return undefined
-  const lines = sealed.trimEnd().split('\n')
+export function replayJournal(text: string, { length, sha256 }: CommitRecord): Json | undefined {
+  const committed = text.slice(0, length)
+  if (createHash('sha256').update(committed).digest('hex') !== sha256) return undefined
+  const lines = committed.trimEnd().split('\n')
   return lines.map(line => JSON.parse(line) as Json).reduce((state, delta) => jsonWithDelta(state, delta))
 }
 

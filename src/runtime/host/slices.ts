@@ -1,5 +1,5 @@
 /** The length of a time slice, in milliseconds. Work for satellites and clients then yields to the ring's sockets and timers. */
-const slice = 2
+const sliceMs = 2
 /** One in this many slices serves `traffic` first, so that adoptions do not starve established connections. */
 const fairness = 8
 
@@ -41,7 +41,7 @@ export function inSlice(task: Task, urgency: Urgency = 'traffic'): void {
   queues[urgency].add(task)
   if (scheduled) return
   scheduled = true
-  setImmediate(work)
+  setImmediate(runSlice)
 }
 
 /** Whether the running task should queue the rest of its work. */
@@ -52,7 +52,7 @@ export function sliceIsOver(): boolean {
 /** Whether work may be done at once, rather than by `inSlice`. All callers share one slice in each turn of the event loop. */
 export function turnHasTime(): boolean {
   if (turnDeadline !== undefined) return performance.now() < turnDeadline
-  turnDeadline = performance.now() + slice
+  turnDeadline = performance.now() + sliceMs
   setImmediate(() => (turnDeadline = undefined))
   return true
 }
@@ -63,20 +63,20 @@ export function nextSlice(): Promise<void> {
     inSlice(() => {
       resolve()
       // The continuation runs after the slice, so an estimate of its cost is charged now.
-      deadline -= slice / 8
+      deadline -= sliceMs / 8
     }, 'adoption'),
   )
 }
 
-function work(): void {
+function runSlice(): void {
   const { adoption, traffic } = queues
   const [first, second] = ++slices % fairness === 0 ? [traffic, adoption] : [adoption, traffic]
-  deadline = performance.now() + slice
+  deadline = performance.now() + sliceMs
   try {
     do (first.take() ?? second.take())?.()
     while (!(first.empty && second.empty) && !sliceIsOver())
   } finally {
     scheduled = !(first.empty && second.empty)
-    if (scheduled) setImmediate(work)
+    if (scheduled) setImmediate(runSlice)
   }
 }

@@ -6,10 +6,10 @@ import { decodeKept, encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Files, realFiles, replaceFile } from './files.ts'
 import { PortError } from './host.ts'
-import { beginJournal, type Journal, journalFile, replayed, type Seal } from './journal.ts'
+import { beginJournal, type Journal, journalFile, replayJournal, type CommitRecord } from './journal.ts'
 
 /** The stored data that a node finds when it starts. */
-export interface Kept {
+export interface LoadedState {
   /** The number of earlier starts of the node. */
   readonly incarnation: number
   /** Absent at the first start, and if no earlier incarnation saved a state. */
@@ -19,16 +19,16 @@ export interface Kept {
 /** The durable state of one node, in its state folder: in `kept_<nodeid>`, or in a journal that this file names. */
 export interface Store {
   readonly file: string
-  readonly kept: Kept
+  readonly kept: LoadedState
   /** Saves the state atomically and durably before returning, or throws a `PortError`. */
   readonly save: (state: NodeState) => void
 }
 
-const largestFile = 16 * 2 ** 20
+const maxFileBytes = 16 * 2 ** 20
 /** This is enough for the largest CIB, its history, and some CIBs that lost a conflict. */
-const largestState = 160 * 2 ** 20
+const maxStateBytes = 160 * 2 ** 20
 /** A larger state is stored in a journal, so that a save writes only the change. */
-const largestPlain = 64 * 2 ** 10
+const journalThreshold = 64 * 2 ** 10
 
 /** The stored state is unusable. Starting without it could violate guarantees that earlier incarnations gave. */
 export class StoreError extends Error {
@@ -76,23 +76,23 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   /** Whether the last save is known to have left a state file without a journal. */
   let plain = false
 
-  function writeWhole(state: NodeState | undefined): void {
+  function writeSnapshot(state: NodeState | undefined): void {
     const stored = state ? encodeKept(stack, state) : null
-    const whole = JSON.stringify(stored)
-    if (Buffer.byteLength(whole) > largestState) throw new RangeError(`it has more than ${largestState} bytes`)
-    const inUse = plain ? undefined : contentOf(files, file)?.journal?.slot
+    const snapshot = JSON.stringify(stored)
+    if (Buffer.byteLength(snapshot) > maxStateBytes) throw new RangeError(`it has more than ${maxStateBytes} bytes`)
+    const slotInUse = plain ? undefined : readContent(files, file)?.journal?.slot
     plain = false
-    const large = state !== undefined && whole.length > largestPlain
-    journal = large ? beginJournal({ files, file, stack }, inUse === 'a' ? 'b' : 'a', { state, whole }) : undefined
-    replaceFile(files, file, sealed(journal ? { ...head, journal: journal.seal() } : { ...head, kept: stored }))
-    if (inUse) files.write(journalFile(file, inUse), '')
+    const large = state !== undefined && snapshot.length > journalThreshold
+    journal = large ? beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot }) : undefined
+    replaceFile(files, file, withChecksum(journal ? { ...head, journal: journal.commitRecord() } : { ...head, kept: stored }))
+    if (slotInUse) files.write(journalFile(file, slotInUse), '')
     plain = !large
   }
 
   function save(state: NodeState | undefined): void {
     try {
-      if (state && journal?.add(state)) replaceFile(files, file, sealed({ ...head, journal: journal.seal() }))
-      else writeWhole(state)
+      if (state && journal?.add(state)) replaceFile(files, file, withChecksum({ ...head, journal: journal.commitRecord() }))
+      else writeSnapshot(state)
     } catch (error) {
       journal = undefined
       throw new PortError(`${file}: the state cannot be saved: ${(error as Error).message}`, { cause: error })
@@ -108,26 +108,26 @@ interface Content {
   readonly node: NodeId
   readonly lives: number
   readonly kept?: Stored | null
-  readonly journal?: Seal
+  readonly journal?: CommitRecord
 }
 
 /** Formats the state file: one line of JSON, and a line with its SHA-256 to detect corruption. */
-function sealed(content: Content): string {
+function withChecksum(content: Content): string {
   const line = JSON.stringify({ muster: 'kept', version: content.journal ? 2 : 1, ...content })
   return `${line}\n${createHash('sha256').update(line).digest('hex')}\n`
 }
 
-function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): Kept {
+function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): LoadedState {
   const { adapt = stored => stored, files = realFiles } = options
-  const content = contentOf(files, file)
+  const content = readContent(files, file)
   if (content === undefined) return { incarnation: 0 }
-  if (content === null) return setAside(file, 'its checksum does not match', options)
+  if (content === null) return handleDamage(file, 'its checksum does not match', options)
   const { version, journal } = content
   if (version !== 1 && version !== 2) throw new StoreError(file, `is of version ${version}, not 1 or 2`)
   if (content.node !== self) throw new StoreError(file, `belongs to node ${content.node}, not to node ${self}`)
-  const where = journal && journalFile(file, journal.slot)
-  const found = where ? (replayed(textOf(files, where, 3 * largestState) ?? '', journal) as Stored) : content.kept
-  if (found === undefined) return setAside(file, `${where} is missing or does not match its checksum`, options)
+  const journalPath = journal && journalFile(file, journal.slot)
+  const found = journalPath ? (replayJournal(readText(files, journalPath, 3 * maxStateBytes) ?? '', journal) as Stored) : content.kept
+  if (found === undefined) return handleDamage(file, `${journalPath} is missing or does not match its checksum`, options)
   if (found === null) return { incarnation: content.lives }
   const stored = adapt(found)
   if (typeof stored === 'string') throw new MisfitError(file, stored)
@@ -136,7 +136,7 @@ function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): 
   return { incarnation: content.lives, state }
 }
 
-function setAside(file: string, why: string, { files = realFiles, onDamage }: StoreOptions): Kept {
+function handleDamage(file: string, why: string, { files = realFiles, onDamage }: StoreOptions): LoadedState {
   const damaged = `is damaged: ${why}`
   const advice = 'Move it away and start this node while the others are running: it then joins them without its state'
   if (!onDamage) throw new StoreError(file, `${damaged}. ${advice}`)
@@ -150,19 +150,19 @@ function setAside(file: string, why: string, { files = realFiles, onDamage }: St
 }
 
 /** Returns `undefined` if the file is missing, and `null` if it is damaged. */
-function contentOf(files: Files, file: string): Content | null | undefined {
-  const text = textOf(files, file, largestFile)
+function readContent(files: Files, file: string): Content | null | undefined {
+  const text = readText(files, file, maxFileBytes)
   if (text === undefined) return undefined
   const [line = '', sum = ''] = text.split('\n')
   const whole = `${line}\n${sum}\n` === text && createHash('sha256').update(line).digest('hex') === sum
   return whole ? (JSON.parse(line) as Content) : null
 }
 
-function textOf(files: Files, file: string, largest: number): string | undefined {
+function readText(files: Files, file: string, maxBytes: number): string | undefined {
   try {
     const size = files.size(file)
     if (size === undefined) return undefined
-    if (size > largest) throw new StoreError(file, `is longer than ${largest} bytes`)
+    if (size > maxBytes) throw new StoreError(file, `is longer than ${maxBytes} bytes`)
     return files.read(file)
   } catch (error) {
     if (error instanceof StoreError) throw error

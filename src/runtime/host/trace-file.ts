@@ -23,14 +23,14 @@ export function openTrace(file: string, secrets: 'hidden' | 'clear' = 'hidden'):
   const handle = openTrusted(file, constants.O_RDWR | constants.O_APPEND | constants.O_CREAT)
   const write = (text: string) => {
     try {
-      writeWhole(handle, Buffer.from(text))
+      writeAll(handle, Buffer.from(text))
     } catch (error) {
       throw new PortError(`${file}: the trace cannot be written: ${(error as Error).message}`, { cause: error })
     }
   }
   try {
-    restrict(handle)
-    if (isTorn(handle)) write('\n')
+    restrictMode(handle)
+    if (endsMidLine(handle)) write('\n')
   } catch (error) {
     closeSync(handle)
     throw error
@@ -48,13 +48,13 @@ export function openTrace(file: string, secrets: 'hidden' | 'clear' = 'hidden'):
 }
 
 /** Sets mode 0600, because opening an existing file keeps its mode. Devices, pipes and other users' files are left alone. */
-function restrict(handle: number): void {
+function restrictMode(handle: number): void {
   const stats = fstatSync(handle)
   if (stats.isFile() && stats.uid === process.geteuid?.()) fchmodSync(handle, 0o600)
 }
 
 /** Writes all bytes or none: a partial write to a full disk is truncated away. */
-function writeWhole(handle: number, bytes: Uint8Array): void {
+function writeAll(handle: number, bytes: Uint8Array): void {
   let written = 0
   try {
     while (written < bytes.length) written += writeSync(handle, bytes, written)
@@ -64,7 +64,7 @@ function writeWhole(handle: number, bytes: Uint8Array): void {
   }
 }
 
-function isTorn(handle: number): boolean {
+function endsMidLine(handle: number): boolean {
   const { size } = fstatSync(handle)
   if (size === 0) return false
   const last = Buffer.alloc(1)

@@ -13,14 +13,14 @@ export function openRotating(
   const found = lstatSync(file, { throwIfNoEntry: false })
   if (found && !found.isFile()) throw new Error(`${file}: --trace-limit requires a regular file`)
   let current = openTrace(file, secrets)
-  let room = limit / 2 - (found?.size ?? 0)
+  let bytesLeft = limit / 2 - (found?.size ?? 0)
   return {
     record: line => {
       current.record(line)
-      room -= Buffer.byteLength(line) + 1
+      bytesLeft -= Buffer.byteLength(line) + 1
     },
     rotate: header => {
-      if (room > 0) return
+      if (bytesLeft > 0) return
       const line = header()
       try {
         current.close()
@@ -32,7 +32,7 @@ export function openRotating(
       }
       current.record(line)
       // A state that is larger than the limit must not be written at every step.
-      room = Math.max(limit / 2 - Buffer.byteLength(line), line.length)
+      bytesLeft = Math.max(limit / 2 - Buffer.byteLength(line), line.length)
     },
     close: () => current.close(),
   }

@@ -62,8 +62,8 @@ export interface AppHost {
 }
 
 export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): AppHost {
-  const heard = byName(stack.machines.flatMap(machine => machine.hears))
-  const emitted = byName(model.machines.flatMap(machine => machine.emits))
+  const inputShapes = byName(stack.machines.flatMap(machine => machine.hears))
+  const outputShapes = byName(model.machines.flatMap(machine => machine.emits))
   const listeners = new Set<{ readonly kind: string; readonly listener: (signal: never) => unknown }>()
   const timers = new Set<() => void>()
   const cleanups: (() => void)[] = []
@@ -86,7 +86,7 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
     return () => void (timers.delete(stop) && stop())
   }
 
-  function tell(signal: Named): void {
+  function notifyListeners(signal: Named): void {
     for (const one of [...listeners])
       if (one.kind === signal.kind && listeners.has(one)) call(() => one.listener(signal as never))
   }
@@ -95,12 +95,12 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
     id: self,
     group: model.nodes[self - 1]?.group ?? '',
     signal: signal => {
-      const shape = shapeOf(heard, signal)
+      const shape = shapeOf(inputShapes, signal)
       if (ended) throw new Error(`node ${self} has stopped; only \`node.after\` and \`node.sleep\` follow its clock`)
       ports.hear(fromPlain(shape, signal, shape.name) as Named)
     },
     on: (kind, listener) => {
-      const one = { kind: shapeOf(emitted, { kind }).name, listener }
+      const one = { kind: shapeOf(outputShapes, { kind }).name, listener }
       listeners.add(one)
       return () => void listeners.delete(one)
     },
@@ -130,7 +130,7 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
     // Listeners never run within the step, so a caller that sends a signal and then awaits the answer cannot miss it.
     observe: ({ parts }) => {
       const acts = parts.flatMap(({ effects }) =>
-        effects.flatMap(one => (one.kind === 'emit' ? () => tell(one.signal) : [])),
+        effects.flatMap(one => (one.kind === 'emit' ? () => notifyListeners(one.signal) : [])),
       )
       if (ports.handOver) ports.handOver(acts)
       else for (const act of acts) after(0, act)

@@ -1,7 +1,7 @@
-type Act = () => void
+type Task = () => void
 
 /** After this many consecutive steps, inputs go first. An application that answers every signal would otherwise starve the network. */
-const mostStepsInRow = 16
+const maxConsecutiveSteps = 16
 
 /**
  * Keeps the effects of a running node in the order that `kills` models: the signals of a step reach the application, then its
@@ -9,9 +9,9 @@ const mostStepsInRow = 16
  * loop does not turn, so sockets are read no faster than steps are taken.
  */
 export class EffectQueue {
-  #effects: Act[] = []
+  #effects: Task[] = []
   #done = 0
-  readonly #inputs: Act[] = []
+  readonly #inputs: Task[] = []
   /** The steps whose signals were queued since the queue was last empty. */
   #steps = 0
   #scheduled = false
@@ -24,22 +24,22 @@ export class EffectQueue {
   }
 
   /** Queues the signals of one step. They are never delivered within the step, so that its caller can still subscribe to them. */
-  handOver(signals: readonly Act[]): void {
+  handOver(signals: readonly Task[]): void {
     if (signals.length === 0) return
     for (const one of signals) this.#effects.push(one)
     this.#steps++
     this.#schedule()
   }
 
-  send(act: Act): void {
-    if (this.#done < this.#effects.length) this.#effects.push(act)
-    else act()
+  send(task: Task): void {
+    if (this.#done < this.#effects.length) this.#effects.push(task)
+    else task()
   }
 
   /** Handles a message, a timer or a connection notice once the pending effects are done. */
-  input(act: Act): void {
-    if (this.#scheduled && !this.#yielding) this.#inputs.push(act)
-    else act()
+  input(task: Task): void {
+    if (this.#scheduled && !this.#yielding) this.#inputs.push(task)
+    else task()
   }
 
   clear(): void {
@@ -60,7 +60,7 @@ export class EffectQueue {
 
   #turn(): void {
     const effect = this.#effects[this.#done]
-    if (effect && this.#steps > mostStepsInRow) {
+    if (effect && this.#steps > maxConsecutiveSteps) {
       this.#yield()
       return
     }
@@ -78,7 +78,7 @@ export class EffectQueue {
     if (this.#scheduled) this.#afterPromises()
   }
 
-  #perform(effect: Act): void {
+  #perform(effect: Task): void {
     try {
       effect()
     } catch (error) {

@@ -17,11 +17,11 @@ export function provideExterns(program: TProgram, externs: Externs): void {
     }),
   )
   for (const [name, run] of Object.entries(externs)) {
-    const [meant, other] = declared.filter(({ fn, key }) => name === key || name === fn.name)
+    const [match, other] = declared.filter(({ fn, key }) => name === key || name === fn.name)
     // One module of functions may serve several models.
-    if (!meant) continue
-    if (other) throw new SetupError(`externs: ${name} may be ${meant.key} or ${other.key}: use the full name`)
-    provide({ [meant.key]: checked(meant.fn, meant.where, run) })
+    if (!match) continue
+    if (other) throw new SetupError(`externs: ${name} may be ${match.key} or ${other.key}: use the full name`)
+    provide({ [match.key]: checked(match.fn, match.where, run) })
   }
 }
 

@@ -10,7 +10,7 @@ import { folderWith } from '../../specs/testing/folder.ts'
 import { seed, usually } from '../../testing/random.ts'
 import type { App, AppNode } from './app.ts'
 import { activate, type Linked, loadModel, nodeOf } from './model.ts'
-import { Life } from './run-node.ts'
+import { Incarnation } from './run-node.ts'
 
 /** Two nodes whose handlers save, emit and send in a random order. Each message is answered at most once. */
 function protocol(r: Random): string {
@@ -52,7 +52,7 @@ interface Letter {
 /** The real runtime with real files. One process is killed just before its nth hand-over or send, and started again. */
 class Cluster {
   readonly seen = new Map<number, number[]>([1, 2].map(id => [id, []]))
-  readonly #lives = new Map<number, { readonly life: Life; readonly node: AppNode }>()
+  readonly #lives = new Map<number, { readonly life: Incarnation; readonly node: AppNode }>()
   readonly #model: Linked
   readonly #root: string
   readonly #r: Random
@@ -105,7 +105,7 @@ class Cluster {
         if (id === this.#victim && this.#answersLeft-- > 0) node.signal({ kind: 'Noted' })
       })
     const state = path.join(this.#root, folder)
-    const life = new Life(this.#model, nodeOf(this.#model, id), { send, close: async () => {} }, { node: id, state })
+    const life = new Incarnation(this.#model, nodeOf(this.#model, id), { send, close: async () => {} }, { node: id, state })
     this.#lives.set(id, { life, node: life.start(app) })
   }
 

@@ -59,7 +59,7 @@ export async function loadModel<M extends AnyMachine = AnyMachine>(
     ...closed.refused,
     ...whyNotRun(closed),
     ...missingExterns(model).map(one => `extern fn ${one} has no body: give it one in \`externs\``),
-    ...unlinked(model, machines),
+    ...missingLinks(model, machines),
   ]
   if (refused.length > 0) throw new SetupError(`${name}: ${refused.join('; ')}`)
   const nodes = model.groups.flatMap(({ name: group, first, count }) =>
@@ -97,39 +97,39 @@ async function read(name: string, folder: string | undefined): Promise<{ program
 }
 
 async function link(program: TProgram, generated: readonly AnyMachine[]): Promise<(name: string) => AnyMachine> {
-  const written = machinesOf(program)
-  const stale = generated.find(({ name, hash }) => (written.get(name)?.hash ?? hash) !== hash)
+  const declared = machinesOf(program)
+  const stale = generated.find(({ name, hash }) => (declared.get(name)?.hash ?? hash) !== hash)
   if (stale) throw new SetupError(`${stale.name} was generated from a different version of its spec: run muster gen`)
   const others = await linkMachines(program)
   return name => generated.find(one => one.name === name) ?? others(name)
 }
 
-function unlinked({ world }: TModel, machines: readonly AnyMachine[]): string[] {
+function missingLinks({ world }: TModel, machines: readonly AnyMachine[]): string[] {
   const sender = machines.find(one => one.sends.length > 0)
   const carried = world.transport !== 'none' && world.transport !== 'views'
   return sender && !carried ? [`${sender.name} sends messages, but the world has no \`links\``] : []
 }
 
-function codecOf(machines: readonly AnyMachine[], own: Codec | undefined): CheckedCodec {
+function codecOf(machines: readonly AnyMachine[], custom: Codec | undefined): CheckedCodec {
   try {
-    return own ? checking(own, machines) : jsonCodec(machines)
+    return custom ? checkedCodec(custom, machines) : jsonCodec(machines)
   } catch (error) {
     throw new SetupError(messageOf(error), { cause: error })
   }
 }
 
-function checking(own: Codec, machines: readonly AnyMachine[]): CheckedCodec {
+function checkedCodec(custom: Codec, machines: readonly AnyMachine[]): CheckedCodec {
   const shapes = messagesOf(machines)
   return {
     encode: message => {
-      const bytes = own.encode(message)
+      const bytes = custom.encode(message)
       if (!ArrayBuffer.isView(bytes)) throw new TypeError('encode returned no Uint8Array')
       // The codec may use its buffer again while these bytes wait to be sent.
       return Uint8Array.from(bytes)
     },
     decode: bytes => {
       // Copy the bytes, so that `new DataView(bytes.buffer)` does not expose other data from the socket.
-      const message = own.decode(Uint8Array.from(bytes))
+      const message = custom.decode(Uint8Array.from(bytes))
       const shape = shapeOf(shapes, message)
       return fromPlain(shape, message, shape.name) as Named
     },

@@ -28,7 +28,7 @@ export function ringNode(self: NodeId, ids: readonly NodeId[]): Node {
 export const ringCodec = jsonCodec([Evs])
 
 /** Translates the multicasts in a step of the model's stack into signals for the ring. */
-export function down(views: ViewSignals, step: NodeStep): Named[] {
+export function signalsToRing(views: ViewSignals, step: NodeStep): Named[] {
   return signalsLeaving(step)
     .filter(signal => signal.kind === views.multicast.name)
     .map(signal => {
@@ -39,7 +39,7 @@ export function down(views: ViewSignals, step: NodeStep): Named[] {
 }
 
 /** Translates the views and deliveries in a step of the ring into signals for the model's stack. */
-export function up(views: ViewSignals, step: NodeStep): Named[] {
+export function signalsFromRing(views: ViewSignals, step: NodeStep): Named[] {
   return (signalsLeaving(step) as (Installed | Delivered)[]).flatMap(signal => {
     if (signal.kind === 'Installed')
       return [

@@ -21,10 +21,10 @@ import { type Migrate, openDurable } from './durable.ts'
 import { EffectQueue } from './effect-queue.ts'
 import { messageOf, SetupError } from './errors.ts'
 import { activate, type Linked, type Model, nodeOf } from './model.ts'
-import { type AddressOptions, addressText, placeNodes } from './network/addresses.ts'
+import { type AddressOptions, addressText, resolveNodes } from './network/addresses.ts'
 import { type Network, openNetwork } from './network/network.ts'
 import { type Protocol, protocolOf } from './network/transport.ts'
-import { down, ringCodec, ringNode, up } from './ring-views.ts'
+import { signalsToRing, ringCodec, ringNode, signalsFromRing } from './ring-views.ts'
 
 export interface RunOptions<Of extends Model = Model> extends AddressOptions {
   /** The id of the model's node to run. */
@@ -57,24 +57,24 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
   const node = nodeOf(linked, self)
   const log = options.log ?? (text => void process.stderr.write(`node ${self}: ${text}\n`))
   const protocol = protocolOf(world, options.transport)
-  const places = await placeNodes(idsOf(model), self, options)
-  let life: Life
+  const resolved = await resolveNodes(idsOf(model), self, options)
+  let incarnation: Incarnation
   // Bind the port before touching the state: binding fails if this node is already running.
   const network = await openNetwork({
-    ...{ ...places, self, model: name, protocol, log },
+    ...{ ...resolved, self, model: name, protocol, log },
     codec: world.views ? ringCodec : linked.codec,
-    deliver: (from, message) => life.deliver(from, message),
-    lost: peer => world.notice && life.notify(signalOf(world.notice, [peer])),
+    deliver: (from, message) => incarnation.deliver(from, message),
+    lost: peer => world.notice && incarnation.notify(signalOf(world.notice, [peer])),
   })
   try {
-    life = new Life(linked, node, network, options)
+    incarnation = new Incarnation(linked, node, network, options)
   } catch (error) {
     await network.close()
     const remedy = error instanceof MisfitError ? '; convert it with `migrate`, or remove it to start afresh' : ''
     throw new SetupError(messageOf(error) + remedy, { cause: error })
   }
-  log(`runs ${node.stack.name} of ${name} on ${protocol} ${addressText(places.listen)}, state in ${life.store.file}`)
-  return life.start(options.app as App | undefined) as unknown as RunningNode<Of>
+  log(`runs ${node.stack.name} of ${name} on ${protocol} ${addressText(resolved.listen)}, state in ${incarnation.store.file}`)
+  return incarnation.start(options.app as App | undefined) as unknown as RunningNode<Of>
 }
 
 function idsOf(model: Model): NodeId[] {
@@ -91,7 +91,7 @@ function soonOrAfter(ms: number, act: () => void): () => void {
 }
 
 /** One run of a node, from start to stop: its hosts, store, trace, network and application. */
-export class Life {
+export class Incarnation {
   readonly host: Host
   /** The host of the membership protocol, if the model has views. */
   readonly ring: Host | undefined
@@ -106,7 +106,7 @@ export class Life {
   readonly #ended = new Promise<void>(resolve => {
     this.#settle = resolve
   })
-  #over = false
+  #finished = false
 
   constructor(model: Linked, node: Node, network: Network, options: Omit<RunOptions, 'app'>) {
     this.#model = model
@@ -115,10 +115,10 @@ export class Life {
     const folder = options.state ?? path.join(projectRoot() ?? '.', '.muster', model.name)
     if (views) {
       const ring = ringNode(node.self, idsOf(model))
-      this.ring = this.#hosted(ring, openDurable(path.join(folder, 'ring'), ring), {
+      this.ring = this.#createHost(ring, openDurable(path.join(folder, 'ring'), ring), {
         record: undefined,
         observe: step => {
-          for (const signal of up(views, step)) this.notify(signal)
+          for (const signal of signalsFromRing(views, step)) this.notify(signal)
         },
       })
     }
@@ -126,14 +126,14 @@ export class Life {
     this.#trace = options.trace === undefined ? undefined : openTrace(options.trace)
     try {
       this.store = openDurable(folder, node, options.migrate)
-      this.host = this.#hosted(node, this.store, { record: this.#trace?.record, observe: step => this.#observe(step) })
+      this.host = this.#createHost(node, this.store, { record: this.#trace?.record, observe: step => this.#observe(step) })
     } catch (error) {
       this.#trace?.close()
       throw error
     }
     this.#app = hostApp(model, node, {
       ...{ now, after: soonOrAfter, random: this.#random, state: this.host.state },
-      hear: signal => this.#hear(signal),
+      hear: signal => this.#signalFromApp(signal),
       handOver: acts => this.#queue.handOver(acts),
       failed: thrown => this.#fail(thrown),
     })
@@ -141,7 +141,7 @@ export class Life {
 
   start(app: App | undefined): RunningNode {
     this.host.start()
-    if (!this.#over) this.ring?.start()
+    if (!this.#finished) this.ring?.start()
     if (app) this.#app.start(app)
     return { ...this.#app.node, ended: this.#ended, stop: () => this.#stop() }
   }
@@ -159,7 +159,7 @@ export class Life {
     this.#queue.input(() => this.host.hear(signal))
   }
 
-  #hosted(node: Node, { kept, save }: Store, ports: Pick<Ports, 'record' | 'observe'>): Host {
+  #createHost(node: Node, { kept, save }: Store, ports: Pick<Ports, 'record' | 'observe'>): Host {
     return createHost(
       node,
       {
@@ -176,7 +176,7 @@ export class Life {
   }
 
   /** Throws if the node has halted, so that the application does not assume that the signal's result is on disk. */
-  #hear(signal: Named): void {
+  #signalFromApp(signal: Named): void {
     this.host.hear(signal)
     const halted = this.host.halted()
     if (halted) throw halted
@@ -185,7 +185,7 @@ export class Life {
   #observe(step: NodeStep): void {
     const { views, gone } = this.#model.closed.world
     this.#app.observe(step)
-    if (views) for (const signal of down(views, step)) setImmediate(() => this.ring?.hear(signal))
+    if (views) for (const signal of signalsToRing(views, step)) setImmediate(() => this.ring?.hear(signal))
     if (gone && emits(step, gone.name)) this.#leave()
   }
 
@@ -210,8 +210,8 @@ export class Life {
   }
 
   #end(why?: Error): void {
-    if (this.#over) return
-    this.#over = true
+    if (this.#finished) return
+    this.#finished = true
     this.host.stop(false)
     this.ring?.stop(false)
     this.#queue.clear()

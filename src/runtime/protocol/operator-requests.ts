@@ -12,13 +12,13 @@ const action: Field<EditAction> = {
   accepts: (given): given is EditAction => editActions.includes(given as EditAction),
 }
 
-const mostValues = 100
+const maxValues = 100
 const values: Field<Readonly<Record<string, string | null>>> = {
-  expected: `an object of 1 to ${mostValues} names, each with ${value.expected}, or null`,
+  expected: `an object of 1 to ${maxValues} names, each with ${value.expected}, or null`,
   accepts: (given): given is Record<string, string | null> => {
     const pairs = typeof given === 'object' && given !== null && !Array.isArray(given) ? Object.entries(given) : []
     const isPair = ([name, one]: [string, unknown]) => word.accepts(name) && (one === null || value.accepts(one))
-    return pairs.length > 0 && pairs.length <= mostValues && pairs.every(isPair)
+    return pairs.length > 0 && pairs.length <= maxValues && pairs.every(isPair)
   },
 }
 

@@ -120,15 +120,15 @@ export interface BadRequest {
 }
 
 /** Generations and ring sequence numbers grow in small steps. Only a forged one exceeds this limit, which keeps arithmetic exact. */
-const mostClaimed = 2 ** 40
+const maxSequence = 2 ** 40
 /** The most votes that corosync-quorumtool accepts. */
-const mostVotes = 0x7fff_ffff
+const maxVotes = 0x7fff_ffff
 
-const mostBodies = 1000
+const maxBodies = 1000
 const base64 = /^[A-Za-z0-9+/]*={0,2}$/
 
 /** The fields that each verb allows. */
-const members: Readonly<Record<string, readonly string[]>> = {
+const allowedFields: Readonly<Record<string, readonly string[]>> = {
   status: ['do'],
   cut: ['do', 'nodes', 'direction'],
   heal: ['do'],
@@ -172,9 +172,9 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return bad('a request must be an object')
   const request = json as Record<string, unknown>
   const verb = request.do
-  if (typeof verb !== 'string' || !Object.hasOwn(members, verb))
-    return bad(`"do" must be one of ${Object.keys(members).join(', ')}`, 'do')
-  const extra = Object.keys(request).find(name => !members[verb]?.includes(name))
+  if (typeof verb !== 'string' || !Object.hasOwn(allowedFields, verb))
+    return bad(`"do" must be one of ${Object.keys(allowedFields).join(', ')}`, 'do')
+  const extra = Object.keys(request).find(name => !allowedFields[verb]?.includes(name))
   if (extra !== undefined) return bad(`${verb} takes no ${JSON.stringify(extra).slice(0, 40)}`, extra)
   switch (verb) {
     case 'cut':
@@ -229,22 +229,22 @@ function readBodies(verb: 'send' | 'view-send', { bytes, from, to }: Frame): Req
   const bodies: string[] = []
   const bad = (error: string, at: number) => ({ error, offset: 1 + at - from })
   for (let at = from; at < to; ) {
-    if (bodies.length === mostBodies) return bad(`a frame must have 1 to ${mostBodies} messages`, at)
+    if (bodies.length === maxBodies) return bad(`a frame must have 1 to ${maxBodies} messages`, at)
     if (to - at < 4) return bad('the length of a message must have four bytes', at)
     const end = at + 4 + bytes.readUInt32LE(at)
     if (end > to) return bad('a message is longer than its frame', at)
     bodies.push(bytes.toString('latin1', at + 4, end))
     at = end
   }
-  return bodies.length > 0 ? { do: verb, bodies } : bad(`a frame must have 1 to ${mostBodies} messages`, from)
+  return bodies.length > 0 ? { do: verb, bodies } : bad(`a frame must have 1 to ${maxBodies} messages`, from)
 }
 
 type Bad = (error: string, ...path: JsonPath) => BadRequest
 
 function readCut({ nodes, direction = 'both' }: Record<string, unknown>, bad: Bad): Request | BadRequest {
   if (!Array.isArray(nodes)) return bad('"nodes" must be a list of node ids', 'nodes')
-  const odd = nodes.findIndex(node => !isNumber32(node))
-  if (odd >= 0) return bad('a node id must be an integer from 1 to 4294967295', 'nodes', odd)
+  const invalid = nodes.findIndex(node => !isNumber32(node))
+  if (invalid >= 0) return bad('a node id must be an integer from 1 to 4294967295', 'nodes', invalid)
   if (direction !== 'both' && direction !== 'in' && direction !== 'out')
     return bad('"direction" must be both, in or out', 'direction')
   return { do: 'cut', nodes: nodes as NodeId[], direction }
@@ -266,10 +266,10 @@ export function wrongGroup(group: unknown, longest: number): string | undefined 
 }
 
 function readSend(verb: 'send' | 'view-send', { bodies }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  if (!Array.isArray(bodies) || bodies.length < 1 || bodies.length > mostBodies)
-    return bad(`"bodies" must be a list of 1 to ${mostBodies} messages`, 'bodies')
-  const odd = bodies.findIndex(body => typeof body !== 'string' || body.length % 4 !== 0 || !base64.test(body))
-  if (odd >= 0) return bad('a message must be base64 with padding', 'bodies', odd)
+  if (!Array.isArray(bodies) || bodies.length < 1 || bodies.length > maxBodies)
+    return bad(`"bodies" must be a list of 1 to ${maxBodies} messages`, 'bodies')
+  const invalid = bodies.findIndex(body => typeof body !== 'string' || body.length % 4 !== 0 || !base64.test(body))
+  if (invalid >= 0) return bad('a message must be base64 with padding', 'bodies', invalid)
   return { do: verb, bodies: bodies.map(body => Buffer.from(body as string, 'base64').toString('latin1')) }
 }
 
@@ -285,10 +285,10 @@ function readViewJoin({ group, remembers }: Record<string, unknown>, bad: Bad): 
   const { lineage, generation } = remembers as Record<string, unknown>
   const [name, round] = typeof lineage === 'string' ? lineage.split('/', 2) : []
   const ring = readRingOfLineage(name ?? '')
-  if (!ring || !/^\d{1,9}$/.test(round ?? '') || lineage !== `${name}/${round}` || ring.seq > mostClaimed)
+  if (!ring || !/^\d{1,9}$/.test(round ?? '') || lineage !== `${name}/${round}` || ring.seq > maxSequence)
     return bad('"lineage" must be a ring and an exchange in it, as in 1.2c/0', 'remembers', 'lineage')
-  if (!Number.isInteger(generation) || (generation as number) < 1 || (generation as number) > mostClaimed)
-    return bad(`"generation" must be an integer from 1 to ${mostClaimed}`, 'remembers', 'generation')
+  if (!Number.isInteger(generation) || (generation as number) < 1 || (generation as number) > maxSequence)
+    return bad(`"generation" must be an integer from 1 to ${maxSequence}`, 'remembers', 'generation')
   return { ...join, remembers: { ring, round: Number(round), generation: generation as number } }
 }
 
@@ -303,23 +303,23 @@ function readResources(verb: string, request: Record<string, unknown>, bad: Bad)
   if (typeof until !== 'number' || Math.abs(until) > 2 ** 52)
     return bad('"until" must be a time in milliseconds', 'until')
   if (typeof standby !== 'boolean') return bad('"standby" must be true or false', 'standby')
-  for (const name of (members[verb] ?? []).filter(one => !['do', 'until', 'standby'].includes(one))) {
+  for (const name of (allowedFields[verb] ?? []).filter(one => !['do', 'until', 'standby'].includes(one))) {
     if (verb === 'resources-cleanup' && request[name] === undefined) continue
-    const yesOrNo = name === 'on' || name === 'granted'
-    if (yesOrNo && typeof request[name] !== 'boolean') return bad(`"${name}" must be true or false`, name)
-    if (!yesOrNo && (typeof request[name] !== 'string' || request[name] === ''))
+    const isFlag = name === 'on' || name === 'granted'
+    if (isFlag && typeof request[name] !== 'boolean') return bad(`"${name}" must be true or false`, name)
+    if (!isFlag && (typeof request[name] !== 'string' || request[name] === ''))
       return bad(`"${name}" must be a string`, name)
   }
   return request as unknown as Request
 }
 
 function readExpected({ votes }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  if (!isVotes(votes) || votes === 0) return bad(`"votes" must be an integer from 1 to ${mostVotes}`, 'votes')
+  if (!isVotes(votes) || votes === 0) return bad(`"votes" must be an integer from 1 to ${maxVotes}`, 'votes')
   return { do: 'set-expected', votes }
 }
 
 function readVotes({ votes, node }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  if (!isVotes(votes)) return bad(`"votes" must be an integer from 0 to ${mostVotes}`, 'votes')
+  if (!isVotes(votes)) return bad(`"votes" must be an integer from 0 to ${maxVotes}`, 'votes')
   if (node === undefined) return { do: 'set-votes', votes }
   if (!isNumber32(node)) return bad('a node id must be an integer from 1 to 4294967295', 'node')
   return { do: 'set-votes', votes, node }
@@ -343,7 +343,7 @@ function readDevice(
 }
 
 function isVotes(value: unknown): value is number {
-  return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= mostVotes
+  return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= maxVotes
 }
 
 function isNumber32(value: unknown): value is number {

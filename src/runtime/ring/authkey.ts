@@ -8,8 +8,8 @@ export interface Authkey {
   readonly secret: Uint8Array
 }
 
-const fewest = 32
-const most = 4096
+const minKeyBytes = 32
+const maxKeyBytes = 4096
 
 /**
  * Reads key files. The first key encrypts, and all keys decrypt. A file holds 32 to 4,096 raw bytes, as `corosync-keygen` writes them,
@@ -17,16 +17,16 @@ const most = 4096
  */
 export function readAuthkeys(files: readonly string[]): Authkey[] {
   const keys = files.map(readAuthkey)
-  const twice = files.find((_, i) => keys.findIndex(one => one.id === keys[i]?.id) < i)
-  if (twice !== undefined) throw new Error(`${twice}: the same key is given twice`)
+  const duplicate = files.find((_, i) => keys.findIndex(one => one.id === keys[i]?.id) < i)
+  if (duplicate !== undefined) throw new Error(`${duplicate}: the same key is given twice`)
   return keys
 }
 
 function readAuthkey(file: string): Authkey {
   const bytes = readKeyFile(file)
-  if (bytes.length < fewest)
+  if (bytes.length < minKeyBytes)
     throw new Error(`${file}: ${bytes.length} bytes are too few for a key; corosync-keygen writes 256`)
-  if (bytes.length > most) throw new Error(`${file}: a key must not exceed ${most} bytes`)
+  if (bytes.length > maxKeyBytes) throw new Error(`${file}: a key must not exceed ${maxKeyBytes} bytes`)
   return authkey(Uint8Array.from(bytes))
 }
 

@@ -17,7 +17,7 @@ export interface Codec {
 export type Encoded = { readonly bytes: Uint8Array } | { readonly unsendable: string }
 
 /** The fields of the messages in `spec/evs.mu`. `evsCodec` refuses a spec whose fields differ. */
-const known: Readonly<Record<string, string>> = {
+const expectedFields: Readonly<Record<string, string>> = {
   Token: 'ring seq hop aru aruBy missing fcc backlog moreOld',
   Mcast: 'of',
   Join: 'proc failed ringSeq leaving',
@@ -31,7 +31,7 @@ const known: Readonly<Record<string, string>> = {
  * either byte order, but multicasts only in little endian, because their payload is decoded later.
  */
 export function evsCodec(machine: AnyMachine): Codec {
-  for (const [kind, fields] of Object.entries(known)) {
+  for (const [kind, fields] of Object.entries(expectedFields)) {
     const declared = machine.receives.find(one => one.name === kind)?.fields.map(field => field.name)
     if (declared?.join(' ') !== fields) throw new TypeError(`the codec does not know this ${kind}: ${declared}`)
   }
@@ -62,9 +62,9 @@ function encoded(message: Named, from: NodeId): Encoded {
 type Any = Rec & Record<string, any>
 
 /** The spec writes -1 for an aru below every sequence number. corosync writes 2^32 - 1. */
-const nothing = 0xffff_ffff
-const counted = (n: number) => (n < 0 ? nothing : n)
-const uncounted = (n: number) => (n === nothing ? -1 : n)
+const noAru = 0xffff_ffff
+const aruToWire = (n: number) => (n < 0 ? noAru : n)
+const aruFromWire = (n: number) => (n === noAru ? -1 : n)
 
 // ---------------------------------------------------------------- writing
 
@@ -79,7 +79,7 @@ function packetOf(message: Any, from: NodeId): Packet {
         ring,
         seq: message.seq,
         tokenSeq: message.hop,
-        aru: counted(message.aru),
+        aru: aruToWire(message.aru),
         aruAddr: message.aruBy ?? 0,
         backlog: message.backlog,
         fcc: message.fcc,
@@ -154,27 +154,27 @@ function leaverLast(failed: SortedSet<NodeId>, leaver: NodeId): NodeId[] {
 }
 
 function ringId(ring: Any | undefined): RingId {
-  if (ring?.seq > mostSequence) throw new Unsendable(`the ring sequence ${ring?.seq} is out of range`)
+  if (ring?.seq > maxRingSeq) throw new Unsendable(`the ring sequence ${ring?.seq} is out of range`)
   return { rep: ring?.rep ?? 0, seq: ring?.seq ?? 0 }
 }
 
 // ---------------------------------------------------------------- reading
 
 // Record constructors are prepared once, because every message needs them.
-type Made = Rec & Readonly<Record<string, Value>>
-const readRing = maker<Made>('rep', 'seq')
-const token = maker<Made & Named>(...['kind', ...(known.Token as string).split(' ')])
-const missed = maker<Made>('ring', 'seq')
-const mcast = maker<Made & Named>('kind', 'of')
-const sequenced = maker<Made>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
-const packetBody = maker<Made>('kind', 'pieces', 'goesOn', 'continues')
+type Fields = Rec & Readonly<Record<string, Value>>
+const readRing = maker<Fields>('rep', 'seq')
+const token = maker<Fields & Named>(...['kind', ...(expectedFields.Token as string).split(' ')])
+const missed = maker<Fields>('ring', 'seq')
+const mcast = maker<Fields & Named>('kind', 'of')
+const sequenced = maker<Fields>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
+const packetBody = maker<Fields>('kind', 'pieces', 'goesOn', 'continues')
 
-interface Read {
+interface Decoded {
   readonly message: Named
   readonly from: NodeId | undefined
 }
 
-function messageOf(packet: Packet): Read {
+function messageOf(packet: Packet): Decoded {
   switch (packet.kind) {
     case 'OrfToken': {
       const { seq, tokenSeq, aruAddr, backlog, fcc, rtrList } = packet
@@ -184,7 +184,7 @@ function messageOf(packet: Packet): Read {
         ring: ringOf(packet.ring, 29),
         seq,
         hop: tokenSeq,
-        aru: uncounted(packet.aru),
+        aru: aruFromWire(packet.aru),
         aruBy: aruAddr === 0 ? null : aruAddr,
         missing,
         fcc,
@@ -195,11 +195,11 @@ function messageOf(packet: Packet): Read {
     }
     case 'Mcast':
     case 'EncapsulatedMcast':
-      return { from: undefined, message: mcast({ kind: 'Mcast', of: mcasted(packet) }) }
+      return { from: undefined, message: mcast({ kind: 'Mcast', of: readMcast(packet) }) }
     case 'Join': {
       const { systemFrom, procList, failedList, ringSeq, header } = packet
       const nodes = (all: readonly number[], at: number) => setOf(all.map((id, i) => node(id, at + 4 * i)))
-      return said(systemFrom, 13, {
+      return fromSender(systemFrom, 13, {
         ...{
           kind: 'Join',
           proc: nodes(procList, 33),
@@ -220,7 +220,7 @@ function messageOf(packet: Packet): Read {
       )
       if (addr.some((one, i) => i > 0 && one <= (addr[i - 1] as number)))
         throw new Malformed('members not ascending', 41)
-      return said(packet.header.nodeid, 5, {
+      return fromSender(packet.header.nodeid, 5, {
         ...{ kind: 'CommitToken', ring: ringOf(packet.ring, 17), hop: tokenSeq, moreOld: packet.retransFlg !== 0 },
         ...{
           members: new List(addr.map((id, i) => node(id, 41 + 4 * i))),
@@ -230,17 +230,17 @@ function messageOf(packet: Packet): Read {
       })
     }
     case 'MergeDetect':
-      return said(packet.systemFrom, 13, { kind: 'MergeDetect', ring: ringOf(packet.ring, 17) })
+      return fromSender(packet.systemFrom, 13, { kind: 'MergeDetect', ring: ringOf(packet.ring, 17) })
     case 'HoldCancel':
-      return said(packet.header.nodeid, 5, { kind: 'HoldCancel', ring: ringOf(packet.ring, 13) })
+      return fromSender(packet.header.nodeid, 5, { kind: 'HoldCancel', ring: ringOf(packet.ring, 13) })
   }
 }
 
-function said(from: NodeId, at: number, fields: Readonly<Record<string, Value>>): Read {
+function fromSender(from: NodeId, at: number, fields: Readonly<Record<string, Value>>): Decoded {
   return { from: node(from, at), message: rec(fields) as Rec as Named }
 }
 
-function mcasted(packet: Mcast | Extract<Packet, { kind: 'EncapsulatedMcast' }>): Value {
+function readMcast(packet: Mcast | Extract<Packet, { kind: 'EncapsulatedMcast' }>): Value {
   const { seq, thisSeqno, systemFrom, guarantee } = packet
   return sequenced({
     ring: ringOf(packet.ring, 25),
@@ -253,7 +253,7 @@ function mcasted(packet: Mcast | Extract<Packet, { kind: 'EncapsulatedMcast' }>)
 }
 
 function bodyOf(packet: Mcast | Extract<Packet, { kind: 'EncapsulatedMcast' }>): Value {
-  if (packet.kind === 'EncapsulatedMcast') return rec({ kind: 'Old', of: mcasted(packet.old) })
+  if (packet.kind === 'EncapsulatedMcast') return rec({ kind: 'Old', of: readMcast(packet.old) })
   if (packet.order !== 'little') throw new Malformed('a multicast in the other byte order', 0)
   const read = decodeText(packet.payload, packet.order)
   if ('refused' in read) throw new Malformed(read.refused, 45 + read.at)
@@ -268,9 +268,9 @@ function ringOf({ rep, seq }: RingId, at: number): Value {
 }
 
 /** Ring sequence numbers grow in small steps. Only a forged one exceeds this limit, which keeps arithmetic exact. */
-const mostSequence = 2 ** 48
+const maxRingSeq = 2 ** 48
 function sequence(seq: number, at: number): number {
-  if (seq > mostSequence) throw new Malformed('ring sequence out of range', at)
+  if (seq > maxRingSeq) throw new Malformed('ring sequence out of range', at)
   return seq
 }
 

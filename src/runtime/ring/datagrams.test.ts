@@ -4,7 +4,7 @@ import { SocketAddress } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import fc from 'fast-check'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { inBatches, oneByOne } from './datagrams.ts'
+import { batchedDatagrams, plainDatagrams } from './datagrams.ts'
 import { loadMmsg, type Mmsg } from './mmsg.ts'
 import { addressIn, sockaddrOf } from './sockaddr.ts'
 
@@ -21,7 +21,7 @@ async function end(address: string, calls: Mmsg | undefined, to = 1) {
   const bound = once(socket, 'listening')
   socket.bind(0, address)
   await bound
-  const datagrams = calls ? inBatches(socket, to, calls) : oneByOne(socket, to)
+  const datagrams = calls ? batchedDatagrams(socket, to, calls) : plainDatagrams(socket, to)
   onTestFinished(datagrams.close)
   const got: string[] = []
   datagrams.listen((datagram, from) => got.push(said(datagram, from)))

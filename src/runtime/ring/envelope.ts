@@ -18,7 +18,7 @@ import { make } from '../../core/ops.ts'
 import { List, key as nameOf, setOf } from '../../core/value.ts'
 import type { Authkey } from './authkey.ts'
 import { type Head, head, helloBytes, overhead, readCounter, readHead, readHello, size } from './envelope-bytes.ts'
-import { type Cipher, type Direction, direction, type Ends } from './sealing.ts'
+import { type Cipher, type Direction, direction, type SessionPair } from './sealing.ts'
 
 /**
  * Encrypts and authenticates datagrams, for clusters of Muster nodes only. Forged, modified and replayed datagrams are dropped.
@@ -63,26 +63,26 @@ type Decision = Seal | Admitted | DroppedSignal
 
 const garbled = make<Content>({ kind: 'Garbled' })
 const data = (of: Sealed | null): Content => make<Content>({ kind: 'Data', of })
-const closed = data(null)
+const undecryptable = data(null)
 
 export function createEnvelope(options: EnvelopeOptions): Envelope {
   const { self } = options
   let context = contextOf(options)
-  const take = Sessions.quick ?? Sessions.step
+  const reduce = Sessions.quick ?? Sessions.step
   let state = Sessions.initial(context)
   let keys = byId(options.keys)
   // Derived keys are cached: the latest one for each direction, peer and shared key.
-  const outward: Known = new Map()
-  const inward: Known = new Map()
+  const outgoing: DirectionCache = new Map()
+  const incoming: DirectionCache = new Map()
   const timers = new Map<string, { readonly timer: Named; readonly at: number }>()
 
-  function hear(signal: Named): Decision | undefined {
-    if (timers.size > 0) fire()
+  function handleSignal(signal: Named): Decision | undefined {
+    if (timers.size > 0) fireDueTimers()
     return step({ kind: 'signal', signal })
   }
 
   function step(input: Input): Decision | undefined {
-    const made = take(context, state, input)
+    const made = reduce(context, state, input)
     state = made.state
     let decision: Decision | undefined
     for (const effect of made.effects) decision = perform(effect) ?? decision
@@ -117,7 +117,7 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
   }
 
   /** Timers only record that time has passed, so they fire lazily, before the next signal. */
-  function fire(): void {
+  function fireDueTimers(): void {
     const now = options.now()
     for (const [name, { timer, at }] of timers) {
       if (at > now) continue
@@ -126,11 +126,11 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
     }
   }
 
-  function directionOf(known: Known, peer: NodeId, key: Authkey, ends: Ends): Direction {
-    let own = known.get(peer)
+  function directionOf(cache: DirectionCache, peer: NodeId, key: Authkey, ends: SessionPair): Direction {
+    let own = cache.get(peer)
     if (!own) {
       own = new Map()
-      known.set(peer, own)
+      cache.set(peer, own)
     }
     const last = own.get(key.id)
     if (last?.ends.sending === ends.sending && last.ends.receiving === ends.receiving) return last
@@ -144,10 +144,10 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
     if (bytes.length < overhead) return { content: garbled }
     const sending = state.proved.get(sender)
     const counter = readCounter(bytes)
-    if (sending === undefined || counter === undefined) return { content: closed }
-    const ends: Ends = { key: key.id, sender, receiver: self, sending, receiving: state.session }
-    const opened = directionOf(inward, sender, key, ends).open(bytes)
-    if (!opened) return { content: closed }
+    if (sending === undefined || counter === undefined) return { content: undecryptable }
+    const ends: SessionPair = { key: key.id, sender, receiver: self, sending, receiving: state.session }
+    const opened = directionOf(incoming, sender, key, ends).open(bytes)
+    if (!opened) return { content: undecryptable }
     const of = make<Sealed>({ key: key.id, sender, receiver: self, sending, receiving: state.session, counter })
     return { content: data(of), opened }
   }
@@ -161,26 +161,26 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
 
   function rekey(next: readonly Authkey[]): void {
     keys = byId(next)
-    outward.clear()
-    inward.clear()
-    hear(make<Rekey>({ kind: 'Rekey', keys: idsOf(next) }))
+    outgoing.clear()
+    incoming.clear()
+    handleSignal(make<Rekey>({ kind: 'Rekey', keys: idsOf(next) }))
   }
 
   step({ kind: 'start' })
   return {
     seal: (to, bytes) => {
-      const decision = hear(make<Outgoing>({ kind: 'Outgoing', receiver: to }))
+      const decision = handleSignal(make<Outgoing>({ kind: 'Outgoing', receiver: to }))
       if (decision?.kind !== 'Seal') return undefined
       const { of } = decision
       const key = keys.get(of.key)
-      return key && directionOf(outward, to, key, of).seal(of.counter, bytes)
+      return key && directionOf(outgoing, to, key, of).seal(of.counter, bytes)
     },
     open: datagram => {
       const bytes = Buffer.from(datagram.buffer, datagram.byteOffset, datagram.byteLength)
       const of = readHead(bytes)
       if (!of) return 'not sealed'
       const { content, opened } = read(of, bytes)
-      const decision = hear(make<Arrived>({ kind: 'Arrived', sender: of.sender, key: of.key, content }))
+      const decision = handleSignal(make<Arrived>({ kind: 'Arrived', sender: of.sender, key: of.key, content }))
       if (decision?.kind === 'Admitted' && opened) return { from: of.sender, bytes: opened }
       return decision?.kind === 'Dropped' ? reasons[decision.reason] : 'not authentic'
     },
@@ -197,7 +197,7 @@ function contextOf({ self, peers, keys }: EnvelopeOptions) {
   return { self, config: configured.config }
 }
 
-type Known = Map<NodeId, Map<number, Direction>>
+type DirectionCache = Map<NodeId, Map<number, Direction>>
 
 interface Read {
   readonly content: Content

@@ -19,7 +19,7 @@ export function fuzzCodec(codec: Codec, n: number, seed: number): FuzzResult {
   const refused: Record<string, number> = {}
   let accepted = 0
   for (let i = 0; i < n; i++) {
-    const bytes = r.chance(0.1) ? noise(r) : r.chance(0.2) ? good(codec, r) : damaged(good(codec, r), r)
+    const bytes = r.chance(0.1) ? noise(r) : r.chance(0.2) ? validDatagram(codec, r) : mutate(validDatagram(codec, r), r)
     const decoded = codec.decode(bytes)
     if ('refused' in decoded) {
       refused[decoded.refused] = (refused[decoded.refused] ?? 0) + 1
@@ -40,7 +40,7 @@ function noise(r: Random): Uint8Array {
   return bytes
 }
 
-function good(codec: Codec, r: Random): Uint8Array {
+function validDatagram(codec: Codec, r: Random): Uint8Array {
   const message = anyMessage(r)
   const from = r.between(1, 4)
   const encoded = codec.encode(message, from)
@@ -52,7 +52,7 @@ function good(codec: Codec, r: Random): Uint8Array {
 }
 
 /** Applies a few mutations: boundary values, truncation, and duplicated, appended or deleted bytes. */
-function damaged(bytes: Uint8Array, r: Random): Uint8Array {
+function mutate(bytes: Uint8Array, r: Random): Uint8Array {
   let made = [...bytes]
   for (let i = r.between(1, 4); i > 0; i--) {
     const at = r.between(0, Math.max(0, made.length - 1))

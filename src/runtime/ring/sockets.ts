@@ -2,7 +2,7 @@ import { createSocket, type Socket, type SocketOptions } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import type { NodeId } from '../../core/machine.ts'
 import { type Counters, counters } from './counters.ts'
-import { type Datagrams, inBatches, oneByOne } from './datagrams.ts'
+import { type Datagrams, batchedDatagrams, plainDatagrams } from './datagrams.ts'
 import { loadMmsg } from './mmsg.ts'
 
 /** Which traffic with a node is dropped: incoming, outgoing or both. */
@@ -41,15 +41,15 @@ export function createOutlet(): Outlet {
   const cutIn = new Set<NodeId>()
   const cutOut = new Set<NodeId>()
   const count = counters()
-  let leaving = 0
+  let pendingSends = 0
   let idle: (() => void) | undefined
   let up = true
 
-  function left(error: Error | null): void {
+  function onSent(error: Error | null): void {
     up = !error
     count.count(error ? 'not sent' : 'sent')
-    leaving--
-    if (leaving === 0) idle?.()
+    pendingSends--
+    if (pendingSends === 0) idle?.()
   }
 
   return {
@@ -58,8 +58,8 @@ export function createOutlet(): Outlet {
       if (address === undefined) count.count('no such node')
       else if (cutOut.has(to)) count.count('cut')
       else {
-        leaving++
-        datagrams.send(bytes, address, left)
+        pendingSends++
+        datagrams.send(bytes, address, onSent)
       }
     },
     isCut: from => cutIn.has(from),
@@ -76,7 +76,7 @@ export function createOutlet(): Outlet {
       },
       counters: count,
       up: () => up,
-      flush: () => (leaving === 0 ? Promise.resolve() : new Promise(resolve => (idle = resolve))),
+      flush: () => (pendingSends === 0 ? Promise.resolve() : new Promise(resolve => (idle = resolve))),
     },
   }
 }
@@ -104,7 +104,7 @@ export async function bindEndpoint(
   const socket = createSocket({ type: `udp${family}`, lookup })
   await bind(socket, port, address)
   growBuffers(socket, buffers)
-  return endpoint({ socket, datagrams: mmsg ? inBatches(socket, port, mmsg) : oneByOne(socket, port) }, addresses)
+  return endpoint({ socket, datagrams: mmsg ? batchedDatagrams(socket, port, mmsg) : plainDatagrams(socket, port) }, addresses)
 }
 
 function bind(socket: Socket, port: number, address: string): Promise<void> {

@@ -75,7 +75,7 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
   const { self, codec, soon = setImmediate } = options
   let end = bound
   const count = outlet.traffic.counters
-  const own: Named[] = []
+  const ownMessages: Named[] = []
   const launch = (to: NodeId, bytes: Uint8Array) => outlet.launch(end, to, bytes)
   const envelope = options.envelope?.(launch)
   let open = true
@@ -103,11 +103,11 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
   }
 
   /** Delivers a node's messages to itself without the network, in order and after the step that sent them. */
-  function loop(message: Named): void {
-    own.push(message)
-    if (own.length > 1) return
+  function loopBack(message: Named): void {
+    ownMessages.push(message)
+    if (ownMessages.length > 1) return
     soon(() => {
-      for (const one of own.splice(0)) if (open) options.deliver(self, one)
+      for (const one of ownMessages.splice(0)) if (open) options.deliver(self, one)
     })
   }
 
@@ -128,7 +128,7 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
     arrive,
     send: (to, message) => {
       if (!open) return
-      if (to === self) loop(message)
+      if (to === self) loopBack(message)
       else transmit(to, message)
     },
     rekey: keys => envelope?.rekey(keys),

@@ -18,18 +18,18 @@ export interface AddressOptions {
   readonly listen?: string | undefined
 }
 
-export interface Places {
+export interface NodeAddresses {
   readonly addresses: ReadonlyMap<NodeId, Address>
   readonly listen: Address
 }
 
-const usualPort = 7400
+const defaultBasePort = 7400
 
 /** Resolves and validates the addresses of all nodes. Host names are looked up only once. */
-export async function placeNodes(ids: readonly NodeId[], self: NodeId, options: AddressOptions): Promise<Places> {
-  const { addresses: given = {}, port = usualPort } = options
-  const stranger = Object.keys(given).find(id => !ids.includes(Number(id)))
-  if (stranger !== undefined) throw new SetupError(`there is an address for node ${stranger}, but no such node`)
+export async function resolveNodes(ids: readonly NodeId[], self: NodeId, options: AddressOptions): Promise<NodeAddresses> {
+  const { addresses: given = {}, port = defaultBasePort } = options
+  const unknownId = Object.keys(given).find(id => !ids.includes(Number(id)))
+  if (unknownId !== undefined) throw new SetupError(`there is an address for node ${unknownId}, but no such node`)
   const addresses = new Map<NodeId, Address>()
   for (const id of ids) addresses.set(id, await resolve(id, given[id] ?? '127.0.0.1', port + id))
   const own = addresses.get(self) as Address
@@ -45,10 +45,10 @@ export async function placeNodes(ids: readonly NodeId[], self: NodeId, options: 
   return { addresses, listen: options.listen === undefined ? own : await resolve(self, options.listen, own.port) }
 }
 
-async function resolve(id: NodeId, text: string, usual: number): Promise<Address> {
+async function resolve(id: NodeId, text: string, defaultPort: number): Promise<Address> {
   const [, bracketed, bare, digits] = /^(?:\[(.+)\]|([^:\s]+))(?::(\d+))?$/.exec(text) ?? []
   const address = isIP(text) === 6 ? text : (bracketed ?? bare)
-  const port = digits === undefined ? usual : Number(digits)
+  const port = digits === undefined ? defaultPort : Number(digits)
   if (address === undefined) throw new SetupError(`node ${id}: expected host or host:port, found "${text}"`)
   if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new SetupError(`node ${id}: invalid port ${port}`)
   try {
@@ -63,7 +63,7 @@ function isLoopback({ host }: Address): boolean {
 }
 
 /** Maps the `addressText` of each node to its id. */
-export function ownersOf(addresses: Places['addresses']): ReadonlyMap<string, NodeId> {
+export function ownersOf(addresses: NodeAddresses['addresses']): ReadonlyMap<string, NodeId> {
   return new Map([...addresses].map(([id, address]) => [addressText(address), id]))
 }
 

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../core/machine.ts'
 import type { TransportOptions } from './transport.ts'
 
 /** The most bytes that may be queued for one peer. */
-const backlog = 16 * 2 ** 20
+const maxBacklogBytes = 16 * 2 ** 20
 /** How long a message waits for a broken connection to return. This covers several attempts to connect. */
-const patience = 2000
+const reconnectGraceMs = 2000
 
 /**
  * The connection to one peer, with the semantics of `links stream`: no message is lost unless a break is reported. All nodes of a
@@ -35,8 +35,8 @@ export class Peer {
       this.#waiting.push({ since: performance.now(), frame })
       this.#bytes += frame.length
     }
-    if ((this.socket?.writableLength ?? this.#bytes) > backlog)
-      this.break(`more than ${backlog} bytes are queued for it`)
+    if ((this.socket?.writableLength ?? this.#bytes) > maxBacklogBytes)
+      this.break(`more than ${maxBacklogBytes} bytes are queued for it`)
   }
 
   connected(socket: Socket): void {
@@ -62,7 +62,7 @@ export class Peer {
   /** Drops messages that have waited too long for a broken connection. */
   expire(now: number): void {
     if (!this.#broken) return
-    this.#waiting = this.#waiting.filter(({ since }) => now - since < patience)
+    this.#waiting = this.#waiting.filter(({ since }) => now - since < reconnectGraceMs)
     this.#bytes = this.#waiting.reduce((sum, { frame }) => sum + frame.length, 0)
   }
 }

@@ -2,7 +2,7 @@ import { largestMessage } from '../../../core/codec.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { TWorld } from '../../../lang/typed.ts'
 import { SetupError } from '../errors.ts'
-import type { Places } from './addresses.ts'
+import type { NodeAddresses } from './addresses.ts'
 
 export type Protocol = 'udp' | 'tcp'
 
@@ -14,7 +14,7 @@ export interface Transport {
 }
 
 /** No callback runs during the turn of the event loop in which the transport is opened. */
-export interface TransportOptions extends Places {
+export interface TransportOptions extends NodeAddresses {
   readonly self: NodeId
   readonly model: string
   /** Returns `false` if the bytes are not a valid message. */

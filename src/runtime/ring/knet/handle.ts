@@ -16,7 +16,7 @@ import {
 } from '../../../formats/knet/frame.ts'
 import { dataMtu, largestFrame, wireSize } from '../../../formats/knet/sizes.ts'
 import { createKeyring, type Keyring, type Secrets } from './keyring.ts'
-import { type Clock, createMachines, type Machines, type Said } from './machines.ts'
+import { type Clock, createMachines, type Machines, type Output } from './machines.ts'
 import { familyOf, type KnetSettings, type Log } from './settings.ts'
 
 export interface HandleOptions {
@@ -30,7 +30,7 @@ export interface HandleOptions {
 }
 
 /** Why a datagram yields no message. The first three are normal operation, not errors. */
-export type NoMessage =
+export type DropReason =
   | 'heartbeat'
   | 'MTU probe'
   | 'fragment'
@@ -44,7 +44,7 @@ export type NoMessage =
   | 'stale pong'
   | 'link not up'
 
-const discards: Readonly<Record<spec.Discard, NoMessage>> = {
+const discards: Readonly<Record<spec.Discard, DropReason>> = {
   Duplicate: 'duplicate',
   StalePong: 'stale pong',
   Unreachable: 'link not up',
@@ -63,7 +63,7 @@ export class Handle {
   #settings: KnetSettings
   #families: ReadonlyMap<number, 4 | 6>
   /** The last result of path MTU discovery, by the name of the path. */
-  readonly #found = new Map<string, number>()
+  readonly #lastMtu = new Map<string, number>()
   readonly #fragments = new Map<NodeId, ReturnType<typeof reassembly>>()
 
   constructor(options: HandleOptions) {
@@ -72,30 +72,30 @@ export class Handle {
     this.#keyring = createKeyring(secrets)
     this.#settings = settings
     this.#families = familiesOf(self, settings)
-    this.machines = createMachines(self, settings, clock, said => this.#perform(said))
+    this.machines = createMachines(self, settings, clock, output => this.#perform(output))
   }
 
   /** Sends a message over knet. Returns the receivers to which the caller must send it over udpu. */
   send(receivers: readonly NodeId[], message: Uint8Array, broadcast: boolean): readonly NodeId[] {
     let overUdpu: readonly NodeId[] = []
-    for (const said of this.machines.ask(submit({ kind: 'Submit', receivers: setOf(receivers) }))) {
-      if (said.kind === 'Carry') {
-        overUdpu = said.overUdpu.items
-        this.#carry(said, message, broadcast)
-      } else this.#perform(said)
+    for (const output of this.machines.ask(submit({ kind: 'Submit', receivers: setOf(receivers) }))) {
+      if (output.kind === 'Carry') {
+        overUdpu = output.overUdpu.items
+        this.#carry(output, message, broadcast)
+      } else this.#perform(output)
     }
     return overUdpu
   }
 
   /** Processes a datagram that arrived on this link from the address of `peer`. */
-  receive(link: number, peer: NodeId, datagram: Uint8Array): Uint8Array | NoMessage {
+  receive(link: number, peer: NodeId, datagram: Uint8Array): Uint8Array | DropReason {
     const opened = this.#keyring.open(datagram)
     if (!opened) return this.#sealerFor(peer).hash === 'none' ? 'no frame of knet' : 'not authentic'
     const { frame, generation } = opened
     if (frame.node !== peer) return 'sender is not who it says'
     if (frame.kind !== 'data' && frame.link !== link) return 'of another link'
     if (generation !== this.machines.keys().oldest)
-      this.#tell(make<spec.KeyUsed>({ kind: 'KeyUsed', peer, generation }))
+      this.#signal(make<spec.KeyUsed>({ kind: 'KeyUsed', peer, generation }))
     const path = pathOf({ peer, link })
     if (frame.kind === 'data') return this.#data(path, frame)
     return 'time' in frame ? this.#heartbeat(path, frame) : this.#probe(path, frame)
@@ -106,7 +106,7 @@ export class Handle {
     const known = this.speaksUdpu(peer)
     const admitted = this.machines
       .ask(make<spec.GotUdpu>({ kind: 'GotUdpu', peer }))
-      .some(said => said.kind === 'Accepted')
+      .some(output => output.kind === 'Accepted')
     if (admitted && !known)
       this.#options.log('udpu', `node ${peer} uses udpu; replying over udpu until it switches to knet`)
     return admitted
@@ -124,7 +124,7 @@ export class Handle {
   /** The largest payload of one datagram. As in libknet, a link that is down keeps its last, and one that was never up has 0. */
   dataMtu(peer: NodeId, link: number): number {
     const path = pathOf({ peer, link })
-    const bytes = this.mtu(peer, link) ?? this.#found.get(named(path))
+    const bytes = this.mtu(peer, link) ?? this.#lastMtu.get(pathName(path))
     return bytes === undefined ? 0 : dataMtu(this.#sealerFor(peer), bytes, this.#family(path))
   }
 
@@ -142,53 +142,53 @@ export class Handle {
       'KeyLoaded',
       `new key or cipher (${cipher}/${hash}); the old one is accepted until all peers use it`,
     )
-    this.#tell(rec({ kind: 'KeyLoaded' }))
+    this.#signal(rec({ kind: 'KeyLoaded' }))
   }
 
   activateKey(): void {
-    this.#tell(rec({ kind: 'KeyActivated' }))
+    this.#signal(rec({ kind: 'KeyActivated' }))
   }
 
   /** Consecutive paths with the same key and MTU, which is the usual case, share their encrypted datagrams. */
   #carry({ seq, paths }: spec.Carry, message: Uint8Array, broadcast: boolean): void {
     const { self: node, launch } = this.#options
     const { compression, payload } = compress(this.#settings.compression, message)
-    let last: { sealer: Sealer; room: number; datagrams: readonly Uint8Array[] } | undefined
+    let last: { sealer: Sealer; maxPayload: number; datagrams: readonly Uint8Array[] } | undefined
     for (const path of paths.items) {
       const sealer = this.#sealerFor(path.peer)
-      const room = dataMtu(sealer, this.machines.sizes().mtu.get(path) as number, this.#family(path))
-      if (last?.sealer !== sealer || last.room !== room) {
-        const frames = split({ kind: 'data', node, seq, compression, broadcast, channel: 0, payload }, room)
-        last = { sealer, room, datagrams: sealer.sealAll(frames.map(frame => encodeFrame(frame))) }
+      const maxPayload = dataMtu(sealer, this.machines.sizes().mtu.get(path) as number, this.#family(path))
+      if (last?.sealer !== sealer || last.maxPayload !== maxPayload) {
+        const frames = split({ kind: 'data', node, seq, compression, broadcast, channel: 0, payload }, maxPayload)
+        last = { sealer, maxPayload, datagrams: sealer.sealAll(frames.map(frame => encodeFrame(frame))) }
       }
       for (const datagram of last.datagrams) launch(path.link, path.peer, datagram)
     }
   }
 
-  #data(path: spec.Path, frame: Data): Uint8Array | NoMessage {
+  #data(path: spec.Path, frame: Data): Uint8Array | DropReason {
     if (frame.channel !== 0) return 'of another channel'
     if (!this.#fragments.has(path.peer)) this.#fragments.set(path.peer, reassembly())
     const whole = this.#fragments.get(path.peer)?.add(frame)
     if (!whole) return 'fragment'
-    const discarded = this.#tell(gotData({ kind: 'GotData', path, seq: frame.seq }))
+    const discarded = this.#signal(gotData({ kind: 'GotData', path, seq: frame.seq }))
     return discarded ?? decompress(frame.compression, whole) ?? 'not decompressed'
   }
 
-  #heartbeat(path: spec.Path, frame: Ping): NoMessage {
+  #heartbeat(path: spec.Path, frame: Ping): DropReason {
     const micros = Math.round(pingTimeMs(frame.time) * 1000)
     const stamp = Number.isSafeInteger(micros) ? micros : 0
     const signal =
       frame.kind === 'ping'
         ? make<spec.GotPing>({ kind: 'GotPing', path, stamp, seq: frame.seq })
         : make<spec.GotPong>({ kind: 'GotPong', path, stamp })
-    return this.#tell(signal, frame) ?? 'heartbeat'
+    return this.#signal(signal, frame) ?? 'heartbeat'
   }
 
-  #probe(path: spec.Path, frame: Probe): NoMessage {
+  #probe(path: spec.Path, frame: Probe): DropReason {
     const bytes = this.machines.sizes().searches.get(path)?.trying
-    if (frame.kind === 'probe') this.#tell(make<spec.GotProbe>({ kind: 'GotProbe', path, bytes: frame.size }))
+    if (frame.kind === 'probe') this.#signal(make<spec.GotProbe>({ kind: 'GotProbe', path, bytes: frame.size }))
     else if (bytes !== undefined && this.#probeOf(path, bytes).size === frame.size)
-      this.#tell(make<spec.GotProbeReply>({ kind: 'GotProbeReply', path, bytes }))
+      this.#signal(make<spec.GotProbeReply>({ kind: 'GotProbeReply', path, bytes }))
     return 'MTU probe'
   }
 
@@ -200,44 +200,44 @@ export class Handle {
   }
 
   /** Sends a signal to the machines and performs their output. Returns their reason for a discard. A pong echoes `ping`. */
-  #tell(signal: Named, ping?: Ping): NoMessage | undefined {
-    for (const said of this.machines.ask(signal)) {
-      if (said.kind === 'Discarded') return discards[said.reason]
-      if (said.kind === 'SendPong' && ping)
-        this.#transmit(said.path, { ...ping, kind: 'pong', node: this.#options.self })
-      else this.#perform(said)
+  #signal(signal: Named, ping?: Ping): DropReason | undefined {
+    for (const output of this.machines.ask(signal)) {
+      if (output.kind === 'Discarded') return discards[output.reason]
+      if (output.kind === 'SendPong' && ping)
+        this.#transmit(output.path, { ...ping, kind: 'pong', node: this.#options.self })
+      else this.#perform(output)
     }
     return undefined
   }
 
-  #perform(said: Said): void {
+  #perform(output: Output): void {
     const { self: node, log } = this.#options
-    switch (said.kind) {
+    switch (output.kind) {
       case 'SendPing':
-        this.#ping(said)
+        this.#ping(output)
         break
       case 'SendProbe': {
-        const { length, size } = this.#probeOf(said.path, said.bytes)
-        this.#transmit(said.path, { kind: 'probe', node, link: said.path.link, size }, length)
+        const { length, size } = this.#probeOf(output.path, output.bytes)
+        this.#transmit(output.path, { kind: 'probe', node, link: output.path.link, size }, length)
         break
       }
       case 'SendProbeReply':
-        this.#transmit(said.path, { kind: 'probeReply', node, link: said.path.link, size: said.bytes })
+        this.#transmit(output.path, { kind: 'probeReply', node, link: output.path.link, size: output.bytes })
         break
       case 'Renumbered':
-        this.#fragments.delete(said.peer)
+        this.#fragments.delete(output.peer)
         break
       case 'KeysRetired':
         this.#keyring.retire()
-        log(said.kind, 'only the new key and cipher are accepted from now on')
+        log(output.kind, 'only the new key and cipher are accepted from now on')
         break
       case 'LinkUp':
       case 'LinkDown':
-        log(said.kind, `${named(said.path)} is ${said.kind === 'LinkUp' ? 'up' : 'down'}`)
+        log(output.kind, `${pathName(output.path)} is ${output.kind === 'LinkUp' ? 'up' : 'down'}`)
         break
       case 'MtuChanged':
-        this.#found.set(named(said.path), said.bytes)
-        log(said.kind, `${named(said.path)} has an MTU of ${said.bytes}`)
+        this.#lastMtu.set(pathName(output.path), output.bytes)
+        log(output.kind, `${pathName(output.path)} has an MTU of ${output.bytes}`)
     }
   }
 
@@ -266,4 +266,4 @@ function familiesOf(self: NodeId, { links }: KnetSettings): ReadonlyMap<number, 
   return new Map(links.map(one => [one.link, familyOf(one.addresses.get(self))]))
 }
 
-const named = ({ peer, link }: spec.Path) => `link ${link} to node ${peer}`
+const pathName = ({ peer, link }: spec.Path) => `link ${link} to node ${peer}`

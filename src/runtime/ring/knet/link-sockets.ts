@@ -3,10 +3,10 @@ import { bindEndpoint, type Endpoint, endpoint } from '../sockets.ts'
 import { forEachLink, type KnetSettings, type Log } from './settings.ts'
 
 /** The socket buffer size of libknet. One visit of the token may bring more than a megabyte. */
-const buffers = 8 * 2 ** 20
+const bufferBytes = 8 * 2 ** 20
 
 /** The endpoints by link number. */
-export type Ends = Map<number, Endpoint>
+export type LinkEndpoints = Map<number, Endpoint>
 
 /** Binds these links. If a link that is not `optional` cannot be bound, closes all of them and rejects. */
 export async function bindLinks(
@@ -14,32 +14,32 @@ export async function bindLinks(
   links: KnetSettings['links'],
   optional: (link: number) => boolean,
   log: Log,
-): Promise<Ends> {
-  const ends: Ends = new Map()
+): Promise<LinkEndpoints> {
+  const endpoints: LinkEndpoints = new Map()
   try {
-    await forEachLink(links, optional, log, async one => ends.set(one.link, await bindEndpoint(self, one, buffers)))
+    await forEachLink(links, optional, log, async one => endpoints.set(one.link, await bindEndpoint(self, one, bufferBytes)))
   } catch (error) {
-    await closeLinks(ends)
+    await closeLinks(endpoints)
     throw error
   }
-  const granted = [...ends.values()][0]?.socket?.getRecvBufferSize() ?? buffers
-  if (granted < buffers / 2)
+  const granted = [...endpoints.values()][0]?.socket?.getRecvBufferSize() ?? bufferBytes
+  if (granted < bufferBytes / 2)
     log(
       'link',
-      `socket buffers hold only ${granted} bytes, so bursts are lost and retransmitted: set net.core.rmem_max to ${buffers}`,
+      `socket buffers hold only ${granted} bytes, so bursts are lost and retransmitted: set net.core.rmem_max to ${bufferBytes}`,
     )
-  return ends
+  return endpoints
 }
 
-export async function closeLinks(ends: Ends): Promise<void> {
-  await Promise.all([...ends.values()].map(end => end.datagrams.close()))
+export async function closeLinks(endpoints: LinkEndpoints): Promise<void> {
+  await Promise.all([...endpoints.values()].map(end => end.datagrams.close()))
 }
 
 /** Restricts each link's addresses to these nodes, and adds missing ones. A node that has an address on a link keeps it. */
-export function addressLinks(ends: Ends, { links }: KnetSettings, nodes: Endpoint['addresses']): void {
-  for (const [link, end] of ends) {
+export function addressLinks(endpoints: LinkEndpoints, { links }: KnetSettings, nodes: Endpoint['addresses']): void {
+  for (const [link, end] of endpoints) {
     const listed = links.find(one => one.link === link)?.addresses ?? []
     const all = [...(link === 0 ? nodes : []), ...listed, ...end.addresses]
-    ends.set(link, endpoint(end, new Map(all.filter(([node]) => nodes.has(node)))))
+    endpoints.set(link, endpoint(end, new Map(all.filter(([node]) => nodes.has(node)))))
   }
 }

@@ -8,7 +8,7 @@ import type { Ports } from '../../host/ports.ts'
 import { type KnetSettings, linkOptions } from './settings.ts'
 
 /** The signals that the machines emit to their host. */
-export type Said =
+export type Output =
   | spec.Carry
   | spec.Accepted
   | spec.Discarded
@@ -26,7 +26,7 @@ export type Said =
 export interface Machines {
   readonly start: () => void
   /** Runs one step, and returns the signals that it emitted. */
-  readonly ask: (signal: Named) => readonly Said[]
+  readonly ask: (signal: Named) => readonly Output[]
   readonly links: () => ReturnType<typeof Links.initial>
   readonly sizes: () => ReturnType<typeof PathMtu.initial>
   readonly keys: () => ReturnType<typeof Rekeying.initial>
@@ -43,9 +43,9 @@ export function createMachines(
   self: NodeId,
   settings: KnetSettings,
   clock: Clock,
-  perform: (said: Said) => void,
+  perform: (output: Output) => void,
 ): Machines {
-  let answer: Said[] | undefined
+  let collected: Output[] | undefined
   const ports: Ports = {
     ...clock,
     send: () => undefined,
@@ -56,8 +56,8 @@ export function createMachines(
       for (const { effects } of parts)
         for (const effect of effects) {
           if (effect.kind !== 'emit') continue
-          if (answer) answer.push(effect.signal as Said)
-          else perform(effect.signal as Said)
+          if (collected) collected.push(effect.signal as Output)
+          else perform(effect.signal as Output)
         }
     },
   }
@@ -75,11 +75,11 @@ export function createMachines(
   return {
     start: host.start,
     ask: signal => {
-      const said: Said[] = []
-      answer = said
+      const output: Output[] = []
+      collected = output
       host.hear(signal)
-      answer = undefined
-      return said
+      collected = undefined
+      return output
     },
     links: stateOf(0),
     sizes: stateOf(1),

@@ -16,20 +16,20 @@ export interface LinkSettings extends Omit<LinkConf, 'addresses'> {
 }
 
 /** The reason why nodes use udpu although their configuration selects knet, if there is one. */
-export function againstKnet({ crypto, links }: KnetConf): string | undefined {
+export function whyNotKnet({ crypto, links }: KnetConf): string | undefined {
   if (crypto.cipher !== 'none' && crypto.hash === 'none') return 'knet requires a crypto_hash with a crypto_cipher'
   return links[0]?.sctp ? 'Muster does not support SCTP' : undefined
 }
 
 /** The knet configuration, or `undefined` if the nodes use udpu. */
 export function spokenKnet({ knet }: CorosyncConf): KnetConf | undefined {
-  return knet && againstKnet(knet) === undefined ? knet : undefined
+  return knet && whyNotKnet(knet) === undefined ? knet : undefined
 }
 
 export type Log = (event: string, text: string) => void
 
 /** Returns a predicate for the links that a node can start without: all but the first. */
-export function furtherLinks({ links }: KnetConf | KnetSettings): (link: number) => boolean {
+export function optionalLinks({ links }: KnetConf | KnetSettings): (link: number) => boolean {
   return link => link !== links[0]?.link
 }
 
@@ -52,7 +52,7 @@ export async function forEachLink<Link extends { readonly link: number }, Made>(
   return made
 }
 
-export async function resolveKnet(knet: KnetConf, log: Log, optional = furtherLinks(knet)): Promise<KnetSettings> {
+export async function resolveKnet(knet: KnetConf, log: Log, optional = optionalLinks(knet)): Promise<KnetSettings> {
   const links = await forEachLink(
     knet.links.filter(one => !one.sctp),
     optional,
@@ -70,7 +70,7 @@ export const familyOf = (address: string | undefined): 4 | 6 => (isIPv6(address 
 /** The MTU that every path is assumed to support (RFC 791, RFC 8200). */
 const leastMtu = { 4: 576, 6: 1280 }
 /** libknet checks its timers at this interval, so shorter configured values never took effect. */
-const shortest = 200
+const minIntervalMs = 200
 
 /** `map<int, LinkOptions>` of spec/knet.mu. */
 export function linkOptions(self: NodeId, { links, mtu }: KnetSettings): Value {
@@ -80,8 +80,8 @@ export function linkOptions(self: NodeId, { links, mtu }: KnetSettings): Value {
       const least = leastMtu[familyOf(address)]
       const options = rec({
         priority,
-        interval: Math.max(shortest, pingInterval),
-        timeout: Math.max(2 * shortest, pingTimeout),
+        interval: Math.max(minIntervalMs, pingInterval),
+        timeout: Math.max(2 * minIntervalMs, pingTimeout),
         pongCount,
         leastMtu: least,
         mostMtu: Math.max(least, Math.min(mtu ?? interfaceMtu(address), 0xffff)),

@@ -6,9 +6,9 @@ import { createOutlet, type Endpoint, endpoint } from '../sockets.ts'
 import { type Arrival, type LinkStatus, type Relinking, type Transport, type UdpOptions, udpuOver } from '../udp.ts'
 import { Handle } from './handle.ts'
 import { secretsOf } from './keyring.ts'
-import { addressLinks, bindLinks, closeLinks, type Ends } from './link-sockets.ts'
+import { addressLinks, bindLinks, closeLinks, type LinkEndpoints } from './link-sockets.ts'
 import type { Clock } from './machines.ts'
-import { furtherLinks, type KnetSettings, type Log } from './settings.ts'
+import { optionalLinks, type KnetSettings, type Log } from './settings.ts'
 
 /** The inherited `UdpOptions` apply to peers that use udpu on link 0. */
 export interface KnetOptions extends UdpOptions {
@@ -29,10 +29,10 @@ const clock: Clock = {
 /** Binds one socket for each link, and carries Totem over knet. Rejects if the first link cannot be bound. */
 export async function openKnet(options: KnetOptions): Promise<Transport> {
   const { self, settings, log } = options
-  return connect(await bindLinks(self, settings.links, furtherLinks(settings), log), options)
+  return connect(await bindLinks(self, settings.links, optionalLinks(settings), log), options)
 }
 
-function connect(ends: Ends, options: KnetOptions): Transport {
+function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
   const { self, codec, log } = options
   let { settings, addresses: nodes } = options
   let { crypto } = settings
@@ -40,11 +40,11 @@ function connect(ends: Ends, options: KnetOptions): Transport {
   let anyUdpu = false
   const outlet = createOutlet()
   const { count } = outlet.traffic.counters
-  const udpu = udpuOver(endpoint({ datagrams: overLink0(ends) }, nodes), outlet, options)
-  const bound = (): KnetSettings => ({ ...settings, links: settings.links.filter(one => ends.has(one.link)) })
+  const udpu = udpuOver(endpoint({ datagrams: overLink0(endpoints) }, nodes), outlet, options)
+  const bound = (): KnetSettings => ({ ...settings, links: settings.links.filter(one => endpoints.has(one.link)) })
   const handle = new Handle({
     ...{ self, settings: bound(), clock, log, secrets: secretsOf(settings, options.keys) },
-    launch: (link, to, datagram) => outlet.launch(ends.get(link) as Endpoint, to, datagram),
+    launch: (link, to, datagram) => outlet.launch(endpoints.get(link) as Endpoint, to, datagram),
   })
 
   function multicast(to: readonly NodeId[], message: Named): void {
@@ -58,7 +58,7 @@ function connect(ends: Ends, options: KnetOptions): Transport {
       return
     }
     const broadcast = message.kind !== 'Token' && message.kind !== 'CommitToken'
-    const bytes = broadcast ? encoded.bytes : targeted(encoded.bytes, peers[0] as NodeId)
+    const bytes = broadcast ? encoded.bytes : withTarget(encoded.bytes, peers[0] as NodeId)
     for (const peer of handle.send(peers, bytes, broadcast)) if (udpuAllowed()) udpu.send(peer, message)
   }
 
@@ -66,7 +66,7 @@ function connect(ends: Ends, options: KnetOptions): Transport {
   const udpuAllowed = () => options.envelope !== undefined || crypto.hash === 'none'
 
   function accept(link: number, datagram: Uint8Array, source: string): Arrival {
-    const from = ends.get(link)?.owners.get(source)
+    const from = endpoints.get(link)?.owners.get(source)
     if (from === undefined)
       return options.blockUnlisted ? 'unlisted address' : acceptUdpu(link, datagram, source, 'unlisted address')
     if (from === self) return 'sender is not who it says'
@@ -84,7 +84,7 @@ function connect(ends: Ends, options: KnetOptions): Transport {
     if (link !== 0 || !udpuAllowed()) return otherwise
     const arrival = udpu.accept(datagram, source)
     if (typeof arrival === 'string') return arrival === 'greeting' ? arrival : otherwise
-    const listed = arrival.from !== self && ends.get(0)?.addresses.has(arrival.from)
+    const listed = arrival.from !== self && endpoints.get(0)?.addresses.has(arrival.from)
     return listed && handle.admitsUdpu(arrival.from) ? arrival : otherwise
   }
 
@@ -97,8 +97,8 @@ function connect(ends: Ends, options: KnetOptions): Transport {
 
   function readdress(now: Endpoint['addresses']): void {
     nodes = now
-    addressLinks(ends, settings, nodes)
-    udpu.readdress(ends.get(0)?.addresses ?? nodes)
+    addressLinks(endpoints, settings, nodes)
+    udpu.readdress(endpoints.get(0)?.addresses ?? nodes)
     handle.relink(bound(), nodes.keys())
   }
 
@@ -109,18 +109,18 @@ function connect(ends: Ends, options: KnetOptions): Transport {
 
   /** A configured link that could not be bound earlier is tried again. Another failure rejects the reload only if no bound link would remain. */
   async function prepare(next: KnetSettings): Promise<Relinking> {
-    const missing = next.links.filter(one => !ends.has(one.link))
+    const missing = next.links.filter(one => !endpoints.has(one.link))
     const known = (link: number) => missing.length < next.links.length && settings.links.some(one => one.link === link)
     const added = await bindLinks(self, missing, known, log)
     const abandon = () => closeLinks(added)
     return { abandon, commit: () => (open ? relink(next, added) : void abandon()) }
   }
 
-  function relink(next: KnetSettings, added: Ends): void {
-    const removed = new Map([...ends].filter(([link]) => !next.links.some(one => one.link === link)))
+  function relink(next: KnetSettings, added: LinkEndpoints): void {
+    const removed = new Map([...endpoints].filter(([link]) => !next.links.some(one => one.link === link)))
     settings = next
-    for (const link of removed.keys()) ends.delete(link)
-    for (const [link, end] of added) ends.set(link, end)
+    for (const link of removed.keys()) endpoints.delete(link)
+    for (const [link, end] of added) endpoints.set(link, end)
     for (const one of added) listen(one)
     for (const link of added.keys()) log('link', `link ${link} is added`)
     for (const link of removed.keys()) log('link', `link ${link} is removed`)
@@ -128,7 +128,7 @@ function connect(ends: Ends, options: KnetOptions): Transport {
     void closeLinks(removed)
   }
 
-  for (const one of ends) listen(one)
+  for (const one of endpoints) listen(one)
   handle.machines.start()
   return {
     ...outlet.traffic,
@@ -143,38 +143,38 @@ function connect(ends: Ends, options: KnetOptions): Transport {
       multicast,
       prepare,
       activateKey: () => handle.activateKey(),
-      links: () => linksOf(self, ends, handle),
-      local: () => new Map(inOrder(ends).map(([link, { addresses }]) => [link, addresses.get(self) ?? ''])),
+      links: () => linksOf(self, endpoints, handle),
+      local: () => new Map(inOrder(endpoints).map(([link, { addresses }]) => [link, addresses.get(self) ?? ''])),
       dataMtu: (node, link) => handle.dataMtu(node, link),
     },
     close: async () => {
       if (!open) return
       open = false
       handle.machines.stop()
-      await Promise.all([udpu.close(), closeLinks(ends)])
+      await Promise.all([udpu.close(), closeLinks(endpoints)])
     },
   }
 }
 
 /** Lets udpu send over the current socket of link 0, which a reload may close. */
-function overLink0(ends: Ends): Datagrams {
+function overLink0(endpoints: LinkEndpoints): Datagrams {
   return {
-    send: (datagram, address, left) => {
-      const end = ends.get(0)
-      if (end) end.datagrams.send(datagram, address, left)
-      else left(new Error('there is no link 0'))
+    send: (datagram, address, onSent) => {
+      const end = endpoints.get(0)
+      if (end) end.datagrams.send(datagram, address, onSent)
+      else onSent(new Error('there is no link 0'))
     },
     listen: () => undefined,
     close: () => Promise.resolve(),
   }
 }
 
-function inOrder(ends: Ends): [number, Endpoint][] {
-  return [...ends].sort(([a], [b]) => a - b)
+function inOrder(endpoints: LinkEndpoints): [number, Endpoint][] {
+  return [...endpoints].sort(([a], [b]) => a - b)
 }
 
-function linksOf(self: NodeId, ends: Ends, handle: Handle): LinkStatus[] {
-  return inOrder(ends).flatMap(([link, { addresses }]) =>
+function linksOf(self: NodeId, endpoints: LinkEndpoints, handle: Handle): LinkStatus[] {
+  return inOrder(endpoints).flatMap(([link, { addresses }]) =>
     [...addresses]
       .filter(([node]) => node !== self)
       .map(([node, address]): LinkStatus => {
@@ -189,15 +189,15 @@ function linksOf(self: NodeId, ends: Ends, handle: Handle): LinkStatus[] {
 }
 
 /** The offset of `target_nodeid` in a Totem header. Over knet it names the one receiver, or is 0. udpu ignores it. */
-const targetAt = 9
+const targetOffset = 9
 
-function targeted(packet: Uint8Array, node: NodeId): Uint8Array {
+function withTarget(packet: Uint8Array, node: NodeId): Uint8Array {
   const copy = Buffer.from(packet)
-  copy.writeUInt32LE(node, targetAt)
+  copy.writeUInt32LE(node, targetOffset)
   return copy
 }
 
 function targetOf(packet: Uint8Array): NodeId {
   const littleEndian = packet[0] === 0x70
-  return new DataView(packet.buffer, packet.byteOffset).getUint32(targetAt, littleEndian)
+  return new DataView(packet.buffer, packet.byteOffset).getUint32(targetOffset, littleEndian)
 }

@@ -5,11 +5,11 @@ import { frame, frameReader, heartbeat } from '../frames.ts'
 import { type Channel, channels, largestMessage } from './links.ts'
 
 /** A connection breaks after this many heartbeat intervals without a byte from the peer. */
-export const mostSilent = 5
+export const maxMissedHeartbeats = 5
 /** Unsent bytes beyond which messages are dropped. */
-const backlog = largestMessage
+const maxBacklogBytes = largestMessage
 const protocol = 'muster-sites/1 '
-const longestGreeting = 64
+const maxGreetingBytes = 64
 
 export interface ConnectionEvents {
   readonly greeted: () => void
@@ -32,25 +32,25 @@ export class Connection {
   }
 
   start(ownProcess: string, events: ConnectionEvents): void {
-    const read = frameReader(() => (this.process === undefined ? longestGreeting : largestMessage + 1))
+    const read = frameReader(() => (this.process === undefined ? maxGreetingBytes : largestMessage + 1))
     this.socket.setNoDelay()
     this.socket.write(frame(Buffer.from(protocol + ownProcess)))
     this.socket.on('data', (chunk: Buffer) => {
       countGarbage(chunk.length)
       if (this.process !== undefined) this.silent = 0
-      for (const bytes of read(chunk)) if (this.socket.writable) this.#take(bytes, events)
+      for (const bytes of read(chunk)) if (this.socket.writable) this.#onFrame(bytes, events)
     })
   }
 
   /** `false` if the queue is full. */
   send(channel: Channel, bytes: Uint8Array): boolean {
-    if (this.socket.writableLength > backlog) return false
+    if (this.socket.writableLength > maxBacklogBytes) return false
     this.socket.write(frame(Buffer.concat([Buffer.of(channels.indexOf(channel)), bytes])))
     return true
   }
 
   beat(): void {
-    if (++this.silent > mostSilent) this.drop(`it missed ${mostSilent} heartbeats`)
+    if (++this.silent > maxMissedHeartbeats) this.drop(`it missed ${maxMissedHeartbeats} heartbeats`)
     else if (this.socket.writableLength === 0) this.socket.write(heartbeat)
   }
 
@@ -58,7 +58,7 @@ export class Connection {
     this.socket.destroy(new Error(why))
   }
 
-  #take(bytes: Buffer | 'too long', { greeted, receive }: ConnectionEvents): void {
+  #onFrame(bytes: Buffer | 'too long', { greeted, receive }: ConnectionEvents): void {
     if (bytes === 'too long') this.drop('it sent a frame that is too long')
     else if (this.process !== undefined) {
       // A later release may have more channels.

@@ -42,7 +42,7 @@ export function readCredentials(options: Members & Pick<LinkOptions, 'folder' | 
 }
 
 /** The reason why the certificate is not valid at this time, if there is one. */
-export function outOfDate({ validFrom, validTo }: X509Certificate, wall: number): string | undefined {
+export function validityError({ validFrom, validTo }: X509Certificate, wall: number): string | undefined {
   if (wall > Date.parse(validTo)) return `expired on ${validTo}`
   return wall < Date.parse(validFrom) ? `is not valid before ${validFrom}, or the clock is wrong` : undefined
 }
@@ -59,7 +59,7 @@ export function authenticate(
     const code = String(socket.authorizationError)
     return {
       code,
-      why: `its certificate ${outOfDate(certificate, wall) ?? 'does not verify against ca.pem'} (${code})`,
+      why: `its certificate ${validityError(certificate, wall) ?? 'does not verify against ca.pem'} (${code})`,
     }
   }
   const why = `its certificate must name exactly one member; ${namesOf(certificate)}`

@@ -5,15 +5,15 @@ import { connect, createServer, type Server, type TLSSocket } from 'node:tls'
 import type { NodeId } from '../../../core/machine.ts'
 import { atMost, type Clock, every } from '../../host/clock.ts'
 import { sparing, type Warn } from '../../host/sparing.ts'
-import { Connection, mostSilent } from './connection.ts'
-import { authenticate, type Credentials, outOfDate, readCredentials } from './credentials.ts'
+import { Connection, maxMissedHeartbeats } from './connection.ts'
+import { authenticate, type Credentials, validityError, readCredentials } from './credentials.ts'
 import type { Channel, LinkOptions, Links } from './links.ts'
 
-const mostPerMember = 16
+const maxPerMember = 16
 /** The number of sockets allowed beyond those of members. OpenSSL holds about 100 kB for each. */
 const spareSockets = 64
 /** The most messages that wait for a connection to one member. They wait for at most one heartbeat interval. */
-const mostWaiting = 256
+const maxWaiting = 256
 const [hour, month] = [3_600_000, 30 * 86_400_000]
 
 /**
@@ -38,7 +38,7 @@ class Mesh implements Links {
   readonly #waiting = new Map<NodeId, { readonly since: number; readonly bytes: Uint8Array }[]>()
   readonly #timers = new Map<string, () => void>()
   #credentials: Credentials
-  #reminded: { readonly text: string; readonly at: number } | undefined
+  #lastExpiryWarning: { readonly text: string; readonly at: number } | undefined
   #closed = false
 
   constructor(options: LinkOptions, clock: Clock) {
@@ -47,51 +47,51 @@ class Mesh implements Links {
     this.#warn = sparing(options.log, clock)
     this.#credentials = readCredentials(options)
     // `#admit` checks the certificate instead of Node, which would not report the reason for a refusal.
-    const checks = { requestCert: true, rejectUnauthorized: false, handshakeTimeout: mostSilent * options.beat }
+    const checks = { requestCert: true, rejectUnauthorized: false, handshakeTimeout: maxMissedHeartbeats * options.beat }
     this.#server = createServer({ ...this.#credentials.context, ...checks }, socket => this.#admit(socket))
   }
 
   async start(): Promise<void> {
     const { self, addresses, beat } = this.#options
     const server = this.#server
-    const mostSockets = spareSockets + mostPerMember * (addresses.size - 1)
-    server.maxConnections = mostSockets
+    const maxSockets = spareSockets + maxPerMember * (addresses.size - 1)
+    server.maxConnections = maxSockets
     server.on('connection', socket => this.#track(socket as Socket))
-    server.on('drop', () => this.#warn('full', `refused a connection: ${mostSockets} are open`))
+    server.on('drop', () => this.#warn('full', `refused a connection: ${maxSockets} are open`))
     server.on('tlsClientError', (error, socket) => {
       if (!this.#closed)
         this.#warn('handshake', `TLS handshake with ${socket.remoteAddress ?? 'a client'} failed: ${causeOf(error)}`)
       socket.destroy()
     })
-    await this.#listen(this.#name(self))
+    await this.#listen(this.#addressOf(self))
     server.on('error', error => this.#warn('socket', error.message))
     this.#timers.set(
       'beat',
       every(this.#clock, beat, () => this.#beat()),
     )
-    this.#remind()
+    this.#warnOfExpiry()
     for (const member of addresses.keys()) if (member !== self) this.#dial(member, 0)
   }
 
   send(to: NodeId, channel: Channel, bytes: Uint8Array): void {
     // Prefer a connection that is not silent. Tickets and configurations prefer different ones, so that renewals do not queue.
     const rank = (one: Connection): number => (one.silent > 2 ? 0 : one.outgoing === (channel === 'ticket') ? 2 : 1)
-    const ranked = this.#with(to).sort((a, b) => rank(a) - rank(b))
+    const ranked = this.#connectionsTo(to).sort((a, b) => rank(a) - rank(b))
     for (const one of new Map(ranked.map(one => [one.process, one])).values())
       if (!one.send(channel, bytes))
-        this.#warn(`queue ${to}`, `dropped a message to ${this.#name(to)}: its queue is full`)
+        this.#warn(`queue ${to}`, `dropped a message to ${this.#addressOf(to)}: its queue is full`)
     if (ranked.length === 0 && channel === 'ticket')
-      this.#waiting.set(to, [...(this.#waiting.get(to) ?? []), { since: this.#clock.now(), bytes }].slice(-mostWaiting))
+      this.#waiting.set(to, [...(this.#waiting.get(to) ?? []), { since: this.#clock.now(), bytes }].slice(-maxWaiting))
   }
 
   connected(member: NodeId): boolean {
-    return this.#with(member).length > 0
+    return this.#connectionsTo(member).length > 0
   }
 
   reload(): string | undefined {
     try {
       const read = readCredentials(this.#options)
-      const stale = outOfDate(read.certificate, this.#clock.wall())
+      const stale = validityError(read.certificate, this.#clock.wall())
       if (stale) throw new Error(`${read.file} ${stale}`)
       this.#server.setSecureContext(read.context)
       this.#credentials = read
@@ -121,14 +121,14 @@ class Mesh implements Links {
   }
 
   #dial(member: NodeId, failures: number): void {
-    const host = this.#name(member)
+    const host = this.#addressOf(member)
     const { port, beat } = this.#options
     const checks = { rejectUnauthorized: false, checkServerIdentity: (): undefined => undefined }
     // Connect from the member's address, which firewalls and the peer's log know, rather than from the address of its node.
-    const own = this.#name(this.#options.self)
+    const own = this.#addressOf(this.#options.self)
     const source = isIP(own) === isIP(host) && { localAddress: own }
     const socket = connect({ host, port, ...source, ...this.#credentials.context, ...checks })
-    const cancel = this.#clock.after(mostSilent * beat, () => socket.destroy(new Error('timed out')))
+    const cancel = this.#clock.after(maxMissedHeartbeats * beat, () => socket.destroy(new Error('timed out')))
     const failed = (error: Error): void =>
       this.#warn(`dial ${host}`, `cannot connect to ${host} port ${port}: ${causeOf(error)}`)
     let connection: Connection | undefined
@@ -161,9 +161,9 @@ class Mesh implements Links {
     const member = authenticate(socket, this.#options, this.#clock.wall())
     if (typeof member === 'object') return refuse(member.code, member.why)
     if (member === this.#options.self || member !== (dialled ?? member))
-      return refuse('other', `its certificate is that of ${this.#name(member)}`)
-    if (dialled === undefined && [...this.#connections].filter(one => one.member === member).length >= mostPerMember)
-      return refuse('many', `${this.#name(member)} has ${mostPerMember} connections already`)
+      return refuse('other', `its certificate is that of ${this.#addressOf(member)}`)
+    if (dialled === undefined && [...this.#connections].filter(one => one.member === member).length >= maxPerMember)
+      return refuse('many', `${this.#addressOf(member)} has ${maxPerMember} connections already`)
     const connection = new Connection(socket, member, dialled !== undefined)
     this.#connections.add(connection)
     socket.once('close', () => this.#lost(connection, cause))
@@ -175,7 +175,7 @@ class Mesh implements Links {
   }
 
   #greeted(member: NodeId): void {
-    if (this.#with(member).length === 1) this.#options.log(`connected to ${this.#name(member)}`)
+    if (this.#connectionsTo(member).length === 1) this.#options.log(`connected to ${this.#addressOf(member)}`)
     for (const { since, bytes } of this.#waiting.get(member)?.splice(0) ?? [])
       if (this.#clock.now() - since < this.#options.beat) this.send(member, 'ticket', bytes)
   }
@@ -185,24 +185,24 @@ class Mesh implements Links {
     this.#connections.delete(connection)
     if (this.#closed) return
     if (process === undefined)
-      this.#warn(`greeting ${member}`, `${this.#name(member)} did not accept this member, see its log: ${cause}`)
-    else if (!this.connected(member)) this.#options.log(`disconnected from ${this.#name(member)}: ${cause}`)
+      this.#warn(`greeting ${member}`, `${this.#addressOf(member)} did not accept this member, see its log: ${cause}`)
+    else if (!this.connected(member)) this.#options.log(`disconnected from ${this.#addressOf(member)}: ${cause}`)
   }
 
   #beat(): void {
     for (const one of this.#connections) one.beat()
-    this.#remind()
+    this.#warnOfExpiry()
   }
 
   /** Open connections outlast a certificate, so without this its expiry would first show at the next network fault. */
-  #remind(): void {
+  #warnOfExpiry(): void {
     const { certificate, file } = this.#credentials
     const [wall, at] = [this.#clock.wall(), this.#clock.now()]
-    const stale = outOfDate(certificate, wall)
-    if (!stale && !outOfDate(certificate, wall + month)) return
+    const stale = validityError(certificate, wall)
+    if (!stale && !validityError(certificate, wall + month)) return
     const text = stale ? `${stale}: other members refuse new connections` : `expires on ${certificate.validTo}`
-    if (this.#reminded?.text === text && at - this.#reminded.at < hour) return
-    this.#reminded = { text, at }
+    if (this.#lastExpiryWarning?.text === text && at - this.#lastExpiryWarning.at < hour) return
+    this.#lastExpiryWarning = { text, at }
     this.#options.log(`${file} ${text}; replace it and run muster reload`)
   }
 
@@ -211,11 +211,11 @@ class Mesh implements Links {
     socket.once('close', () => this.#sockets.delete(socket))
   }
 
-  #with(member: NodeId): Connection[] {
+  #connectionsTo(member: NodeId): Connection[] {
     return [...this.#connections].filter(one => one.member === member && one.process !== undefined)
   }
 
-  #name(member: NodeId): string {
+  #addressOf(member: NodeId): string {
     return this.#options.addresses.get(member) as string
   }
 }

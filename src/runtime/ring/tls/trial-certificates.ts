@@ -33,8 +33,8 @@ policy = names
 
 /** Creates `folder`, and in it one for each subject with `ca.pem`, `cert.pem` and `key.pem`. The key of the CA is not kept. */
 export function makeTrialCertificates(folder: string, subjects: readonly Subject[]): void {
-  const odd = subjects.flatMap(one => [one.name, ...one.addresses]).find(name => !/^[\w:][\w.:-]*$/.test(name))
-  if (odd !== undefined) throw new Error(`${JSON.stringify(odd)} is neither an IP address nor a host name`)
+  const invalid = subjects.flatMap(one => [one.name, ...one.addresses]).find(name => !/^[\w:][\w.:-]*$/.test(name))
+  if (invalid !== undefined) throw new Error(`${JSON.stringify(invalid)} is neither an IP address nor a host name`)
   mkdirSync(folder, { mode: 0o700 })
   const cwd = mkdtempSync(path.join(folder, '.ca-'))
   try {
@@ -57,8 +57,8 @@ export function makeTrialCertificates(folder: string, subjects: readonly Subject
 }
 
 function issue(cwd: string, id: string, valid: Pick<Subject, 'from' | 'until'>, extensions: readonly string[]): void {
-  const openssl = (words: string): unknown =>
-    execFileSync('openssl', `${words} -config openssl.cnf`.split(' '), { cwd, stdio: 'pipe' })
+  const openssl = (args: string): unknown =>
+    execFileSync('openssl', `${args} -config openssl.cnf`.split(' '), { cwd, stdio: 'pipe' })
   const time = (ms: number): string => new Date(ms).toISOString().replace(/[-:T]|\.\d+/g, '')
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   writeFileSync(path.join(cwd, `${id}.key`), privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 })
