@@ -41,7 +41,7 @@ export interface EventLogger extends Listener {
   readonly status: (state: NodeState) => Omit<Status, 'node' | 'incarnation' | 'uptime' | 'counters' | 'satellites'>
 }
 
-export interface LogEntry {
+interface LogEntry {
   /** The kind of the signal that caused the entry. */
   readonly event: string
   readonly text: string
@@ -153,8 +153,8 @@ function currentVotes(node: Node, state: NodeState): Partial<Status> {
   // Before the first verdict there is no earlier ring.
   if (verdict.members.size === 0) return { quorate: false }
   return {
-    ...{ ...named(verdict), quorate: verdict.quorate, ...(undecided && { synchronising: named(undecided) }) },
-    ...{ expectedVotes: expected, quorum, totalVotes: total },
+    ...named(verdict), quorate: verdict.quorate, ...(undecided && { synchronising: named(undecided) }),
+    expectedVotes: expected, quorum, totalVotes: total,
   }
 }
 

@@ -56,7 +56,7 @@ export interface Reloader {
   readonly watch: (watcher: ReloadWatcher) => void
 }
 
-export interface ReloadParts<Nodes> {
+interface ReloadParts<Nodes> {
   readonly configuration: Configuration<Nodes>
   /** Returns the reason if the running node cannot adopt an otherwise valid nodelist. */
   readonly objection?: (next: Nodes) => string | undefined

@@ -22,7 +22,7 @@ export interface Groups extends Listener {
   readonly gone: (client: number) => void
 }
 
-export interface GroupPorts {
+interface GroupPorts {
   /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
   readonly hear: (signal: Named) => boolean
   /** Sends a client one line, given without its newline. */

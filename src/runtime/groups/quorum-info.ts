@@ -63,7 +63,7 @@ export function quorumInfo(node: Node, state: NodeState, about: NodeId | null = 
     | undefined
 }
 
-export type QuorumReport = Pick<QuorumReported, 'verdict'> & Pick<VotesReported, 'votes' | 'nodes' | 'undecided'>
+type QuorumReport = Pick<QuorumReported, 'verdict'> & Pick<VotesReported, 'votes' | 'nodes' | 'undecided'>
 
 /** Returns quorum together with the ring on which it was decided, or `undefined` if no machine of the stack counts votes. */
 export function quorumReport(node: Node, state: NodeState): QuorumReport | undefined {

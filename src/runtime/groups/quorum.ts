@@ -27,7 +27,7 @@ export type QuorumAnswer =
   /** No machine answered. */
   | { readonly error: string }
 
-export interface QuorumPorts {
+interface QuorumPorts {
   readonly node: Node
   readonly clock: Clock
   /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */

@@ -61,7 +61,7 @@ export function describeViewEvent(event: ViewEvent): string | undefined {
 }
 
 /** `view 3 of lineage 1.2c/0` */
-export function describeView(id: ViewId): string {
+function describeView(id: ViewId): string {
   const { lineage, generation } = viewName(id)
   return `view ${generation} of lineage ${lineage}`
 }

@@ -20,7 +20,7 @@ export interface Views extends Listener {
   readonly observe: (step: NodeStep) => void
 }
 
-export interface ViewPorts {
+interface ViewPorts {
   readonly node: Node
   /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
   readonly hear: (signal: Named) => boolean
@@ -104,7 +104,7 @@ function signalOf(client: number, request: Exclude<ViewRequest, { readonly do: '
         generation: remembers.generation,
       }
       return rec({
-        ...{ kind: 'ViewJoin', client, group: latin1(groupBytes(request.group) as Buffer) },
+        kind: 'ViewJoin', client, group: latin1(groupBytes(request.group) as Buffer),
         view: view ? rec(view) : null,
       })
     }

@@ -49,7 +49,7 @@ export interface Host {
   readonly halted: () => Error | undefined
 }
 
-export interface HostOptions {
+interface HostOptions {
   /** The number of earlier starts of the node. */
   readonly incarnation: number
   /** The durable state that the previous incarnation stored. */

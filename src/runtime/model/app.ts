@@ -40,7 +40,7 @@ export interface AppNode<Of extends Model = Model> {
 }
 
 /** The environment of one incarnation of an application, real or simulated. */
-export interface AppPorts {
+interface AppPorts {
   readonly hear: (signal: Named) => void
   readonly state: () => NodeState
   readonly now: () => number

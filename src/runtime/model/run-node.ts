@@ -61,7 +61,7 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
   let incarnation: Incarnation
   // Bind the port before touching the state: binding fails if this node is already running.
   const network = await openNetwork({
-    ...{ ...resolved, self, model: name, protocol, log },
+    ...resolved, self, model: name, protocol, log,
     codec: world.views ? ringCodec : linked.codec,
     deliver: (from, message) => incarnation.deliver(from, message),
     lost: peer => world.notice && incarnation.notify(signalOf(world.notice, [peer])),
@@ -132,7 +132,7 @@ export class Incarnation {
       throw error
     }
     this.#app = hostApp(model, node, {
-      ...{ now, after: soonOrAfter, random: this.#random, state: this.host.state },
+      now, after: soonOrAfter, random: this.#random, state: this.host.state,
       hear: signal => this.#signalFromApp(signal),
       handOver: acts => this.#queue.handOver(acts),
       failed: thrown => this.#fail(thrown),
@@ -163,12 +163,12 @@ export class Incarnation {
     return createHost(
       node,
       {
-        ...{ now, save, choose: this.#random.between, ...ports },
+        now, save, choose: this.#random.between, ...ports,
         after: (ms, fire) => after(ms, () => this.#queue.input(fire)),
         send: (to, message) => this.#queue.send(() => this.#network.send(to, message)),
       },
       {
-        ...{ incarnation: kept.incarnation, changes: true, model: this.#model.name },
+        incarnation: kept.incarnation, changes: true, model: this.#model.name,
         ...(kept.state && { kept: kept.state }),
         onHalt: why => this.#end(why),
       },

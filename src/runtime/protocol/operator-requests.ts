@@ -30,8 +30,8 @@ const timeout = optional(integer(1, 86_400_000))
 export const operatorVerbs = {
   /** One change of the CIB. `null` deletes a value. */
   'resources-edit': {
-    ...{ action, resource: optional(word), node, promoted: optional(flag), values: optional(values) },
-    ...{ epoch: optional(epoch), dryRun: optional(flag) },
+    action, resource: optional(word), node, promoted: optional(flag), values: optional(values),
+    epoch: optional(epoch), dryRun: optional(flag),
   },
   /** Answers when the cluster has reacted to all earlier requests, and is idle. */
   'resources-wait': { timeout },
@@ -40,3 +40,8 @@ export const operatorVerbs = {
 } satisfies Verbs
 
 export const usualWaitMs = 600_000
+
+export const fenceVerbs = {
+  fence: { node: text('a node name or id', /^.{1,255}$/), action: optional(text('reboot or off', /^(?:reboot|off)$/)) },
+  'fence-history': {},
+} satisfies Verbs

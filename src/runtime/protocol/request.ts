@@ -14,11 +14,9 @@ import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
 import { attributeVerbs } from './attribute-requests.ts'
 import { cibVerbs } from './cib-requests.ts'
-import { fenceVerbs } from './fence-requests.ts'
 import type { RequestOf, Verbs } from './fields.ts'
 import { nodeVerbs, satelliteVerbs } from './node-requests.ts'
-import { operatorVerbs } from './operator-requests.ts'
-import { replicationVerbs } from './replication-requests.ts'
+import { fenceVerbs, operatorVerbs } from './operator-requests.ts'
 import { ticketVerbs } from './ticket-requests.ts'
 import { toolVerbs } from './tool-requests.ts'
 
@@ -41,7 +39,6 @@ const declared = {
   ...attributeVerbs,
   ...cibVerbs,
   ...ticketVerbs,
-  ...replicationVerbs,
   ...fenceVerbs,
   ...operatorVerbs,
   ...toolVerbs,

@@ -1,5 +1,4 @@
 import { flag, integer, nullable, optional, text, type Verbs } from './fields.ts'
-import { replicationVerbs } from './replication-requests.ts'
 
 const ticket = text('a ticket name')
 
@@ -19,5 +18,6 @@ export const ticketVerbs = {
   },
   /** A booth member's request to its local cluster node. */
   'resources-site': {},
-  ...replicationVerbs,
+  /** Replicates a ticket's resources to the other sites. */
+  'ticket-replicate': { ticket, dryRun: optional(flag), force: optional(flag) },
 } satisfies Verbs

@@ -3,7 +3,7 @@ import type { Mmsg } from './mmsg.ts'
 import { addressIn, sockaddrOf } from './sockaddr.ts'
 
 /** Called when the kernel has accepted a datagram, or with the error. */
-export type SendCallback = (error: Error | null) => void
+type SendCallback = (error: Error | null) => void
 type Receiver = (datagram: Uint8Array, address: string) => void
 
 /** Sends and receives datagrams on a bound socket. Datagrams are sent in order, and all to the same port. */

@@ -29,8 +29,8 @@ function network(cipher: Cipher = 'aes256') {
     start(self: number, keys: readonly Authkey[] = [keyOf(1)]): Envelope {
       const r = random(++lives)
       const made = createEnvelope({
-        ...{ self, keys, cipher, peers: [1, 2, 3] },
-        ...{ randomBytes: size => Uint8Array.from({ length: size }, () => r.between(0, 255)), now: () => now },
+        self, keys, cipher, peers: [1, 2, 3],
+        randomBytes: size => Uint8Array.from({ length: size }, () => r.between(0, 255)), now: () => now,
         greet: (to, bytes) => {
           carried.push({ to, bytes })
           pending.push(() => void nodes.get(to)?.open(bytes))

@@ -4,7 +4,7 @@ import { List, type Rec, rec, setOf } from '../../core/value.ts'
 import type { Codec } from './codec.ts'
 
 /** How many of the datagrams the codec accepted and refused. */
-export interface FuzzResult {
+interface FuzzResult {
   readonly accepted: number
   /** By reason. */
   readonly refused: Readonly<Record<string, number>>

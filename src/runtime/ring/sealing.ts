@@ -4,7 +4,7 @@ import type { Fields } from '../../core/ops.ts'
 import type { Authkey } from './authkey.ts'
 import { head, overhead, size, writeHead } from './envelope-bytes.ts'
 
-export const ciphers = { aes128: 16, aes192: 24, aes256: 32 } as const
+const ciphers = { aes128: 16, aes192: 24, aes256: 32 } as const
 export type Cipher = keyof typeof ciphers
 
 /** Identifies one direction between two sessions, under one shared key. */

@@ -15,7 +15,7 @@ export interface Network {
   readonly close: () => Promise<void>
 }
 
-export interface NetworkOptions extends Omit<TransportOptions, 'receive' | 'warn'> {
+interface NetworkOptions extends Omit<TransportOptions, 'receive' | 'warn'> {
   readonly protocol: Protocol
   readonly codec: CheckedCodec
   /** Returns `false` if no machine receives this kind of message. */

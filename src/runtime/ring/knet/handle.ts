@@ -19,7 +19,7 @@ import { createKeyring, type Keyring, type Secrets } from './keyring.ts'
 import { type Clock, createMachines, type Machines, type Output } from './machines.ts'
 import { familyOf, type KnetSettings, type Log } from './settings.ts'
 
-export interface HandleOptions {
+interface HandleOptions {
   readonly self: NodeId
   readonly settings: KnetSettings
   readonly secrets: Secrets

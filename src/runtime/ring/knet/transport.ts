@@ -11,7 +11,7 @@ import type { Clock } from './machines.ts'
 import { optionalLinks, type KnetSettings, type Log } from './settings.ts'
 
 /** The inherited `UdpOptions` apply to peers that use udpu on link 0. */
-export interface KnetOptions extends UdpOptions {
+interface KnetOptions extends UdpOptions {
   readonly settings: KnetSettings
   readonly keys: readonly Authkey[]
   readonly log: Log
@@ -43,7 +43,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
   const udpu = udpuOver(endpoint({ datagrams: overLink0(endpoints) }, nodes), outlet, options)
   const bound = (): KnetSettings => ({ ...settings, links: settings.links.filter(one => endpoints.has(one.link)) })
   const handle = new Handle({
-    ...{ self, settings: bound(), clock, log, secrets: secretsOf(settings, options.keys) },
+    self, settings: bound(), clock, log, secrets: secretsOf(settings, options.keys),
     launch: (link, to, datagram) => outlet.launch(endpoints.get(link) as Endpoint, to, datagram),
   })
 
@@ -180,7 +180,7 @@ function linksOf(self: NodeId, endpoints: LinkEndpoints, handle: Handle): LinkSt
       .map(([node, address]): LinkStatus => {
         const mtu = handle.mtu(node, link)
         return {
-          ...{ node, link, address, local: addresses.get(self) ?? '', up: mtu !== undefined },
+          node, link, address, local: addresses.get(self) ?? '', up: mtu !== undefined,
           ...(mtu !== undefined && { mtu }),
           ...(link === 0 && handle.speaksUdpu(node) && { udpu: true }),
         }

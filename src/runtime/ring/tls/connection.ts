@@ -11,7 +11,7 @@ const maxBacklogBytes = largestMessage
 const protocol = 'muster-sites/1 '
 const maxGreetingBytes = 64
 
-export interface ConnectionEvents {
+interface ConnectionEvents {
   readonly greeted: () => void
   readonly receive: (channel: Channel, bytes: Uint8Array) => void
 }

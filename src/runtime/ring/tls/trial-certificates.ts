@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { isIP } from 'node:net'
 import path from 'node:path'
 
-export interface Subject {
+interface Subject {
   /** The name of the subject's folder. */
   readonly name: string
   /** IP addresses or host names. */
