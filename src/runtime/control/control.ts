@@ -89,7 +89,7 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
 }
 
 /** Sends a request, and passes the answer and every later line to `onLine`. Resolves when the node closes the connection. */
-export function follow(path: string, request: { readonly do: string }, tell: (line: Json) => void): Promise<void> {
+export function follow(path: string, request: { readonly do: string }, onLine: (line: Json) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     checkPath(path)
     const socket = connectTrusted({ path })
@@ -99,7 +99,7 @@ export function follow(path: string, request: { readonly do: string }, tell: (li
     socket.on('data', (more: string) => {
       const lines = (rest + more).split('\n')
       rest = lines.pop() ?? ''
-      for (const line of lines) tell(JSON.parse(line) as Json)
+      for (const line of lines) onLine(JSON.parse(line) as Json)
     })
     socket.on('error', error => reject(withCause(error)))
     socket.on('close', () => resolve())
