@@ -107,7 +107,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
     socket?.on('error', () => count('socket error'))
   }
 
-  /** A configured link that could not be bound earlier is tried again. Another failure rejects the reload only if no bound link would remain. */
+  /** Retries links that could not be bound earlier. Their failure rejects the reload only if no bound link would remain. */
   async function prepare(next: KnetSettings): Promise<Relinking> {
     const missing = next.links.filter(one => !endpoints.has(one.link))
     const known = (link: number) => missing.length < next.links.length && settings.links.some(one => one.link === link)
