@@ -25,14 +25,14 @@ async function silentNode() {
 
 const reply = (socket: Socket, stdout: string) => socket.write(`${JSON.stringify({ code: 0, stdout, stderr: '' })}\n`)
 
-test('a tool gives up a node that hangs after a minute', async () => {
+test('a tool times out after a minute if the node hangs', async () => {
   const { file } = await silentNode()
   const answer = call(file, 'crm_node', ['-n'])
   vi.advanceTimersByTime(60_000)
   expect(await answer).toMatchObject({ code: 124, stderr: expect.stringContaining('does not answer') })
 })
 
-test('so does the script that agents call', async () => {
+test('the script that agents call also times out if the node hangs', async () => {
   const { file } = await silentNode()
   const fastClock = `${file}.cjs`
   writeFileSync(fastClock, 'const real = setInterval; globalThis.setInterval = (work, ms) => real(work, ms / 1000)')

@@ -1,24 +1,24 @@
-// Each module adds to the start of a process, so this one loads next to nothing.
+// Every import adds to the start-up time of a tool, so this module has very few.
 
 import { connectTrusted } from '../../os/trust.ts'
 import type { ToolName } from '../protocol/tool-requests.ts'
 import { exit } from './exit.ts'
 import type { Output } from './tool.ts'
 
-// An import would also load all that these modules export lazily.
+// An `import` of node:fs would also load everything that the module exports lazily.
 const { readFileSync } = process.getBuiltinModule('node:fs')
 
 /** `absent`: no node listens at the socket. */
 export type Answer = Output & { readonly absent?: boolean }
 type Request = { readonly tool: ToolName; readonly [field: string]: unknown }
 
-/** A longer `CIB_file` would keep the node from its ring, and is evaluated here. */
+/** A longer `CIB_file` would block the node's event loop and delay the token, so this process evaluates it. */
 const longestSent = 256 * 1024
 const attempts = 50
-/** After so long without an answer a node is asked whether it is alive, and has as long again to say so. */
+/** After this time without an answer the client probes the node. The probe has the same timeout. */
 const silenceMs = 30_000
 
-/** Has the node at `socket` run a tool. The node limits how long that takes; one that hangs is given up. */
+/** Runs a tool on the node at `socket`. The node enforces the tool's timeout; the call fails if the node itself hangs. */
 export async function call(socket: string, tool: ToolName, args: readonly string[]): Promise<Answer> {
   const { CIB_file, CIB_shadow, CIB_user: user, OCF_RESOURCE_INSTANCE: instance } = process.env
   if (CIB_shadow) return failure(tool, exit.unimplemented, 'CIB_shadow is not supported')
@@ -47,7 +47,7 @@ export function failure(tool: string, code: number, message: string): Output {
   return { code, stdout: '', stderr: `${tool}: ${message}\n` }
 }
 
-/** Only the node parses the command line, so it answers which file it needs. */
+/** Only the node parses the command line. If the tool needs an input file, the node names it and the call is repeated with its text. */
 async function askWithInput(socket: string, request: Request): Promise<Answer> {
   const answer = await ask(socket, request)
   if (answer.reads === undefined) return answer
@@ -63,7 +63,7 @@ async function askWithInput(socket: string, request: Request): Promise<Answer> {
   return input === '' ? failure(request.tool, exit.badData, 'the input is empty') : ask(socket, { ...request, input })
 }
 
-/** A node with too many clients hangs up on the next ones before it reads their requests, so these are repeated. */
+/** A node with too many clients closes new connections before it reads their requests, so these requests can be retried. */
 async function ask(socket: string, request: Request): Promise<Answer> {
   for (let attempt = 0; attempt < attempts; attempt++) {
     const answer = await askOnce(socket, request)
@@ -73,7 +73,7 @@ async function ask(socket: string, request: Request): Promise<Answer> {
   return failure(request.tool, exit.notConnected, 'not connected: the node has too many clients')
 }
 
-/** The address of a socket has 107 bytes, and a node may have opened its own by a relative path. */
+/** A socket address has at most 107 bytes. A node may have bound a longer path relatively, so the client connects relatively too. */
 function connect(file: string): ReturnType<typeof connectTrusted> {
   if (Buffer.byteLength(file) <= 107) return connectTrusted({ path: file })
   const here = process.cwd()
@@ -83,7 +83,7 @@ function connect(file: string): ReturnType<typeof connectTrusted> {
   return socket
 }
 
-/** Asks a silent node whether it is alive. Resolves with the tool's output if it is not. */
+/** Checks that a silent node is alive. Resolves with the tool's timeout error if it is not. */
 export async function probe(file: string, tool: ToolName): Promise<Output | undefined> {
   const answer = await askOnce(file, { do: 'tool', tool, args: ['--version'] }, 'probe')
   return answer?.code === exit.timeout ? answer : undefined
@@ -102,7 +102,7 @@ function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'
       clearInterval(timer)
       socket.destroy()
     }
-    // No fixed limit would do, since `crm_resource --wait` may rightly take an hour.
+    // A fixed timeout cannot work, since `crm_resource --wait` may legitimately take an hour.
     const timer = setInterval(async () => {
       const hung = role === 'probe' ? timedOut(tool) : await probe(file, tool)
       if (hung) end(hung)
@@ -116,7 +116,7 @@ function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'
     })
     socket.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {
       if (['EAGAIN', 'EPIPE', 'ECONNRESET'].includes(code)) return
-      // VirtualDomain and Xen look for these words.
+      // The agents VirtualDomain and Xen match the text "not connected".
       const output = failure(
         tool,
         code === 'EACCES' || code === 'EPERM' ? exit.noPermission : exit.notConnected,

@@ -1,4 +1,4 @@
-// What the commands of cibadmin make of an exported CIB.
+// The commands of cibadmin, as pure functions from an exported CIB to the changed CIB.
 
 import { applyPatchset } from '../../formats/cib/patchset.ts'
 import { isElement, updating } from '../../formats/cib/verbatim.ts'
@@ -12,7 +12,7 @@ export interface Selection {
   readonly xpath: string | undefined
 }
 
-/** A whole CIB must not be older than the present one. With a scope, only that section of it counts. */
+/** A whole CIB must not be older than the current one. With a scope, only that section of the input is used. */
 export function replaced(root: Element, given: Element, selection: Selection): Element {
   const { scope, xpath } = selection
   if (xpath !== undefined) return substituted(root, found(root, given, selection), given)
@@ -67,7 +67,7 @@ export function deleted(root: Element, given: Element, { scope, xpath }: Selecti
   return old ? substituted(root, old, undefined) : root
 }
 
-/** The schemas of Pacemaker 2 only add to each other. */
+/** Only relabels the CIB, since each schema of Pacemaker 2 is a superset of the previous one. */
 export function upgraded(root: Element): Element {
   const schema = root.attributes['validate-with'] ?? ''
   if (/^pacemaker-3\.[0-8]$/.test(schema))
@@ -80,8 +80,8 @@ export function upgraded(root: Element): Element {
 }
 
 /**
- * crmsh sets standby until the next reboot by a patch of the status section. It makes its patches from two readings of the CIB,
- * so any other change of the status in them is an accident.
+ * Extracts the changes of transient standby from a patch: crmsh sets standby until the next reboot by patching the status section. It
+ * computes patches from two reads of the CIB, so any other status change in them is accidental.
  */
 export function standbyChanges(
   read: () => Element,

@@ -69,7 +69,7 @@ test('the node asks for the input that the command line names', async () => {
   expect(await cibadmin(['-Rp'], cibOf(''))).toMatchObject({ code: 0, resources: '' })
 })
 
-test('of the status in a patch, only standby is taken', async () => {
+test('standby is the only status change that a patch applies', async () => {
   const path = "/cib/status/node_state[@id='1']/transient_attributes[@id='1']/instance_attributes[@id='s']"
   const create = (name: string) =>
     `<change operation="create" path="${path}" position="0"><nvpair id="${name}" name="${name}" value="on"/></change>`

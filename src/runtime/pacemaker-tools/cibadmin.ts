@@ -54,7 +54,7 @@ function pathOf(scope = 'all'): string {
   return scope === 'configuration' || scope === 'status' ? `/cib/${scope}` : `/cib/configuration/${scope}`
 }
 
-/** With comments: tools send back what they have read, or patches that count its children. */
+/** The output keeps XML comments, because tools send it back, or send patches whose positions count comments as children. */
 function query({ scope, xpath = scope }: Selection, target: Target): string {
   const found = select(
     target.verbatim({ status: !xpath.startsWith('/cib/configuration') || xpath.includes('..') }),

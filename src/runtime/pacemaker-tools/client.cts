@@ -1,6 +1,6 @@
 /**
- * `client SOCKET TOOL ARGUMENT…` has the node run a tool. Agents call tools several times a second, and Node's loader for ES modules
- * adds half to the start of a process. So this is CommonJS, and leaves all but a plain call with a plain answer to `call.ts`.
+ * `client SOCKET TOOL ARGUMENT…` runs a tool on the node. Agents call tools several times a second, and Node's ES module loader adds 50%
+ * to the start-up time. So this file is CommonJS and handles only the common case; it leaves all others to `call.ts`.
  */
 import type { ToolName } from '../protocol/tool-requests.ts'
 import type { Output } from './tool.ts'
@@ -19,7 +19,7 @@ async function general(): Promise<void> {
   finish(await call(socketPath, tool, args))
 }
 
-/** Without an output, the node has not run the call. It has checked the way to its socket before it wrote the calling script. */
+/** The fast path. It falls back to `general` if the node has not run the call. The node has already verified the socket's path. */
 function plain(): void {
   const socket = process.getBuiltinModule('node:net').createConnection(socketPath).setEncoding('utf8')
   let text = ''

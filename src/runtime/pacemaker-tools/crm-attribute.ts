@@ -105,7 +105,7 @@ function holderOf(section: Section, flags: Flags, target: Target): Element | und
 type Pair = Element['attributes']
 
 function pairsIn(section: Section, holder: Element | undefined, flags: Flags, target: Target): readonly Pair[] {
-  // The controller keeps these apart from the attributes that agents set.
+  // The controller stores fail counts separately from the attributes that agents set.
   if (section === 'status' && /^(?:fail-count|last-failure)-/.test(flags.name ?? '')) {
     const states = childrenOf(within(target.withStatus(), 'status'), 'node_state')
     const state = states.find(one => one.attributes.uname === holder?.attributes.uname)

@@ -79,7 +79,7 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
   }
 })
 
-/** Without a resource, --cleanup is for those that have failed, and --refresh for all. */
+/** Without a resource, --cleanup applies to the failed resources, and --refresh to all. */
 async function cleanUp(
   command: 'cleanup' | 'refresh',
   resource: string | undefined,

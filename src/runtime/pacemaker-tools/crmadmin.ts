@@ -3,7 +3,7 @@ import { defineTool, lastOf, type Tool } from './tool.ts'
 
 const options = { dc: '-D --dc_lookup', status: '-S --status=', timeout: '-t --timeout=', quiet: '-q --quiet' }
 
-/** crmsh waits for the DC to be idle. Muster has no DC, so the first member stands for it. */
+/** crmsh waits for the DC to be idle. Muster has no DC, so the first member is reported as the DC. */
 export const crmadmin: Tool = defineTool(options, (call, target) => {
   const { flags } = call
   const cluster = target.cluster()

@@ -1,4 +1,4 @@
-/** The exit codes of Pacemaker's tools, as `crm_error --exit --list` has them. */
+/** The exit codes of Pacemaker's tools, as `crm_error --exit --list` lists them. */
 export const exit = {
   ok: 0,
   error: 1,
@@ -20,7 +20,7 @@ export const exit = {
   timeout: 124,
 } as const
 
-/** Ends a tool. The message goes to its standard error, after its name. */
+/** Ends a tool with an exit code. The message is printed to standard error, prefixed with the tool's name. */
 export class ToolError extends Error {
   readonly code: number
 

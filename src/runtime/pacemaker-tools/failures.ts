@@ -11,7 +11,7 @@ export interface FailedAction {
   readonly interval: number
   readonly code: number
   readonly result: string
-  /** Unless the agent has exited by itself. */
+  /** The execution status, such as `Timed Out`. Undefined if the agent exited normally. */
   readonly obstacle: string | undefined
   readonly reason: string
   readonly call: string
@@ -25,13 +25,13 @@ export interface FailCount {
   readonly at: number
 }
 
-/** In the words of Pacemaker's tools, by exit code. */
+/** The descriptions that Pacemaker's tools print, indexed by exit code. */
 const results = [
   ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
   ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
 ]
 const obstacles: Readonly<Record<string, string>> = { 1: 'Cancelled', 2: 'Timed Out', 4: 'Error', 7: 'Not installed' }
-/** What a probe may find without having failed; the list of resources shows the last two. */
+/** Exit codes that do not make a probe a failed action. The resource list shows the last two. */
 const findings = [0, 7, 8, 2, 5]
 
 /** The last failure of each resource on each online node. */
@@ -56,7 +56,7 @@ export function failedActions(status: Status): readonly FailedAction[] {
   )
 }
 
-/** The sums over all operations of a resource. */
+/** The fail count of each resource on each online node, summed over its operations. */
 export function failCounts(status: Status): readonly FailCount[] {
   return onlineStates(status).flatMap(state => {
     const sums = new Map<string, FailCount>()

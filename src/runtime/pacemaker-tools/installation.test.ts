@@ -17,7 +17,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
-test('removing restores the folder, however often either was done', () => {
+test('removing the wrappers restores the folder, even after repeated installs and removals', () => {
   install()
   install()
   removeWrappers(folder, byRenaming)

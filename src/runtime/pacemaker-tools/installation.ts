@@ -7,7 +7,7 @@ import { fileTools } from './queries.ts'
 
 export const wrappedTools: readonly string[] = [...toolNames, ...fileTools].sort()
 
-/** Puts a program aside, and back. */
+/** Moves an installed program to `originalOf(file)`, and restores it. */
 export interface Diverter {
   readonly add: (file: string) => void
   readonly remove: (file: string) => void
@@ -26,8 +26,8 @@ export function isWrapper(file: string): boolean {
 }
 
 /**
- * After `muster tools --install`, `crm_ticket` is a wrapper that cannot write a lease. This is the socket of its node, unless that node
- * is not running and the wrapper hands calls to Pacemaker's own program.
+ * After `muster tools --install`, `crm_ticket` is a wrapper that cannot write a lease. Returns the socket of the wrapper's node, or
+ * undefined if `command` is no wrapper or would pass calls on to Pacemaker's own program.
  */
 export function nodeBehind(command: string): string | undefined {
   const file = realpathSync(command)
@@ -36,7 +36,7 @@ export function nodeBehind(command: string): string | undefined {
   return socket !== undefined && (existsSync(socket) || !existsSync(originalOf(file))) ? socket : undefined
 }
 
-/** Can be repeated, also after an interruption. */
+/** Idempotent, even after an interrupted run. */
 export function installWrappers(folder: string, socket: string, diverter: Diverter): void {
   for (const tool of wrappedTools) {
     const file = path.join(folder, tool)
@@ -59,7 +59,7 @@ export function removeWrappers(folder: string, diverter: Diverter): void {
   }
 }
 
-/** An upgrade of Pacemaker's package overwrites the wrappers. */
+/** With this diverter, an upgrade of Pacemaker's package overwrites the wrappers. */
 export const byRenaming: Diverter = {
   add: file => {
     if (existsSync(file)) renameSync(file, originalOf(file))
@@ -69,7 +69,7 @@ export const byRenaming: Diverter = {
   },
 }
 
-/** Upgrades of Pacemaker's package go to the original. */
+/** With this diverter, an upgrade of Pacemaker's package replaces the originals and keeps the wrappers. */
 export const byDpkg: Diverter = { add: file => divert('--add', file), remove: file => divert('--remove', file) }
 
 function divert(action: string, file: string): void {

@@ -21,7 +21,7 @@ export function parseOptions<Key extends string>(
   const operands: string[] = []
   let next = 0
 
-  /** Whether the option has taken a value. */
+  /** Records one option, and returns whether it accepts a value. */
   function take(name: string, attached: string | undefined): boolean {
     const key = keys.get(name)
     if (key === undefined) throw new ToolError(exit.usage, `Unknown option ${name}`)

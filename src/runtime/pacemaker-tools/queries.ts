@@ -1,4 +1,4 @@
-/** Pacemaker's tools that Muster has none of, and that work on a file. */
+/** Pacemaker's tools that Muster does not implement, and that can work on a CIB file. */
 export const fileTools: readonly string[] = ['crm_simulate', 'crm_ticket', 'crm_verify']
 
 /** The options that make a call a query; `*` for all calls. With `CIB_file`, some others only pretend to act. */

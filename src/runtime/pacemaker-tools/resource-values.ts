@@ -8,7 +8,7 @@ import { changeBy } from '../resources/operator/edits.ts'
 import { exit, ToolError } from './exit.ts'
 import type { Output, Target } from './tool.ts'
 
-/** Pacemaker takes a missing value for no error. */
+/** As in Pacemaker, a missing value is not an error. */
 export function getValue(resource: string, kind: ValueSet, name: string, target: Target): string | Output {
   const { document, lineage } = find(target.configuration(), resource)
   const value = inheritedValue(document, lineage, kind, name)
@@ -21,10 +21,10 @@ export function requireResource(resource: string, target: Target): void {
   find(target.configuration(), resource)
 }
 
-/** PAF asks for a value in every action. */
+/** Caches the parsed CIB, because the PostgreSQL agent PAF queries a value in every action. */
 const parsed = new WeakMap<Element, { readonly document: Document; readonly resources: readonly Configured[] }>()
 
-/** `lineage`: the resource and its parents, from the inside out. */
+/** `lineage` is the resource followed by its ancestors, innermost first. */
 function find(root: Element, id: string): { readonly document: Document; readonly lineage: readonly Configured[] } {
   const document = parsed.get(root)?.document ?? documentOf(root, 0)
   const resources = parsed.get(root)?.resources ?? resourcesOf(document)

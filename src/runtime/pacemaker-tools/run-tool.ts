@@ -34,7 +34,7 @@ export function runTool(invocation: Invocation & { readonly tool: ToolName }, ta
   }))
 }
 
-/** A change that is meant for a file must never reach the cluster. */
+/** The target of a call with `CIB_file`. It refuses every change, since a change meant for a file must never reach the cluster. */
 export function fileTarget(text: string, now: number): Target {
   function read(): Element {
     const { root, diagnostics } = readCib(text, 'CIB_file')

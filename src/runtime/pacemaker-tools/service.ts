@@ -18,7 +18,11 @@ import { exit, ToolError } from './exit.ts'
 import { fileTarget, runTool } from './run-tool.ts'
 import type { ClusterNode, LiveCluster, Output, Target } from './tool.ts'
 
-/** Adds the request `tool` to `handlers`, through which the tools set attributes. */
+/**
+ * Adds the request `tool`, which runs one of Pacemaker's command-line tools inside the node. A script starts `client.cts` (for agents) or
+ * `wrapper.ts` (for pcs and crmsh), which sends the command line over the control socket. `run-tool.ts` selects the tool, and each tool
+ * has its own file. Tools change the cluster through `handlers` and `editor`.
+ */
 export function withTools(
   handlers: Handlers,
   editor: Editor,
@@ -39,7 +43,7 @@ export function withTools(
     if (error === undefined) return answer as Json
     if (error.startsWith('timed out')) throw new ToolError(exit.timeout, error)
     if (!controller().quorate) throw new ToolError(exit.noQuorum, error)
-    // What is wrong with a CIB begins with its position.
+    // A validation error of a CIB begins with its line and column.
     throw new ToolError(stale ? exit.old : /^\d+:\d+: /.test(error) ? exit.badConfiguration : exit.error, error)
   }
 

@@ -12,7 +12,7 @@ import { pacemakerVersion } from '../protocol/tool-requests.ts'
 import { exit, ToolError } from './exit.ts'
 import { type FailedAction, failedActions } from './failures.ts'
 
-/** The sections of crm_mon's XML that agents read. They use grep, so attributes have Pacemaker's order. */
+/** The sections of crm_mon's XML that agents read. Agents parse it with grep, so attributes are in Pacemaker's order. */
 export function statusSections(status: Status): readonly Tag[] {
   const { work } = status
   const display = { ...status, pending: true, unusual: unusualOutcomes(work) }
@@ -145,7 +145,7 @@ function primitive(display: Display, id: number): Tag {
   return element('resource', attributes, places)
 }
 
-/** The scheduler has values in lower case. */
+/** The scheduler stores values in lower case, and crm_mon capitalises them. */
 function targetRole({ meta }: Resource): string | undefined {
   return meta.get('target-role')?.text.replace(/^./, first => first.toUpperCase())
 }

@@ -99,7 +99,7 @@ function failureLine({ resource, node, task, interval, result, obstacle, reason,
   return `${resource} ${action} on ${node} ${outcome} at ${timeText(at)}`
 }
 
-/** A failure is no news once the same action has succeeded. */
+/** Below level 3, a failed fencing is hidden once a later fencing of the same target has ended. */
 function fencingSections({ fencing, events }: TextOptions): readonly (readonly [string, readonly Item[]])[] {
   if (fencing === 0) return []
   const newest = events.toReversed()

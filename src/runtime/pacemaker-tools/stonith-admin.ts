@@ -9,7 +9,7 @@ const options = {
   confirm: '-C --confirm=',
   history: '-H --history=',
   devices: '-L --list-registered',
-  // pcs refuses all its commands for the history unless --help lists these two. Every node has the whole history.
+  // pcs refuses its history commands unless --help lists these two. Every node has the whole history, so -b has no effect.
   broadcast: '-b --broadcast',
   cleanup: '-c --cleanup',
 }
@@ -34,7 +34,7 @@ export const stonithAdmin: Tool = defineTool(options, async (call, target) => {
   return ''
 })
 
-/** Without --verbose: what is pending, and the last success. */
+/** Without --verbose, lists only the pending actions and the last success. */
 function history(target: Target, node: string, verbose: boolean): string {
   const events = target
     .fencings()

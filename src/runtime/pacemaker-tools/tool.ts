@@ -17,16 +17,16 @@ export type Output = {
   readonly reads?: string
 }
 
-/** What a tool works on: the cluster, or the file that `CIB_file` names. */
+/** The object that a tool works on: the cluster, or the file that `CIB_file` names. */
 export interface Target {
   /** Seconds since 1970. */
   readonly now: number
-  /** The CIB, whose status may be missing. */
+  /** The CIB, possibly without its status section. */
   readonly configuration: () => Element
   readonly withStatus: () => Element
-  /** With its comments. */
+  /** The CIB with its XML comments. */
   readonly verbatim: (wanted: { readonly status: boolean }) => Element
-  /** The oldest first. A file has none. */
+  /** The fencing history, oldest first. It is empty for a file. */
   readonly fencings: () => readonly FencingEvent[]
   /** Throws for a file. */
   readonly cluster: () => LiveCluster
@@ -37,14 +37,14 @@ export interface LiveCluster {
   readonly self: ClusterNode
   readonly nodes: readonly ClusterNode[]
   readonly quorate: boolean
-  /** Nothing is left to be done. */
+  /** Whether no transition is running or due. */
   readonly settled: () => boolean
   readonly attributes: () => readonly TransientAttribute[]
   readonly setTransient: (change: TransientChange) => Promise<void>
   readonly setPermanent: (change: PermanentChange) => Promise<void>
-  /** Its output has the warnings. */
+  /** The output contains the warnings about the change. */
   readonly edit: (request: EditRequest) => Promise<Output>
-  /** Any request of the control socket. */
+  /** Sends a request to the handlers of the control socket. */
   readonly ask: (request: { readonly do: Request['do']; readonly [field: string]: unknown }) => Promise<Json>
 }
 
@@ -58,7 +58,7 @@ export interface TransientAttribute {
   readonly node: string
   readonly name: string
   readonly value: string | null
-  /** What the scheduler sees: not a private value, nor one that is still dampened. */
+  /** The value that the scheduler sees. It lags while the attribute is dampened, and is null for a private attribute. */
   readonly written: string | null
 }
 
@@ -128,7 +128,7 @@ function helpOf(tool: string, options: readonly string[]): string {
   return `Usage: ${tool} [OPTION...]\nMuster supports these options of ${tool}(8):\n${lines.join('')}`
 }
 
-/** Of options that exclude each other, the last one counts. */
+/** Returns the last of these mutually exclusive options on the command line. */
 export function lastOf<Key extends string, Some extends Key>(
   { given }: Parsed<Key>,
   ...keys: readonly Some[]
@@ -136,13 +136,13 @@ export function lastOf<Key extends string, Some extends Key>(
   return given.findLast(([key]) => keys.includes(key as Some))?.[0] as Some | undefined
 }
 
-/** Node names ignore case, and some agents lower it. */
+/** Ignores case, as Pacemaker does: some agents convert node names to lower case. */
 export function findNode(root: Element, name: string): Element | undefined {
   const nodes = childrenOf(within(root, 'configuration', 'nodes'), 'node')
   return nodes.find(one => one.attributes.uname?.toLowerCase() === name.toLowerCase())
 }
 
-/** Pacemaker would evaluate such a value, so storing it as it is would be wrong. */
+/** Rejects increments such as `value++`. Pacemaker evaluates them, so storing them literally would be wrong. */
 export function literal(value: string): string {
   if (/^value\+[+=]/.test(value)) throw new ToolError(exit.unimplemented, 'value++ and value+=N are not supported')
   return value

@@ -1,6 +1,6 @@
 /**
- * `wrapper SOCKET ORIGINAL TOOL ARGUMENT…` stands where pcs and crmsh look for a tool. The node runs what it can. Pacemaker's own
- * program, ORIGINAL, answers other queries from a copy of the live CIB, and gets every call while no node runs.
+ * `wrapper SOCKET ORIGINAL TOOL ARGUMENT…` is installed at the path where pcs and crmsh expect a tool. The node runs the calls that it
+ * supports. Pacemaker's own program, ORIGINAL, answers other queries from a copy of the live CIB, and all calls while no node runs.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

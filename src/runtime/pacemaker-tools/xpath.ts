@@ -5,15 +5,15 @@ import { exit, ToolError } from './exit.ts'
 interface Step {
   readonly anyDepth: boolean
   readonly name: string
-  /** Attributes that it must have, with their values if those matter. */
+  /** The attributes that the element must have. An undefined value matches any value. */
   readonly tests: (readonly [name: string, value: string | undefined])[]
 }
 
 const longest = 1024
 
 /**
- * The elements that match a path such as `//a[@b='c' and @d]/e/..`, each once. Queries run in the daemon, between two
- * tokens, so this is the part of XPath that takes one pass over the tree.
+ * Returns the distinct elements that match a path such as `//a[@b='c' and @d]/e/..`. Queries run in the daemon and delay the token, so
+ * only the subset of XPath that needs one pass over the tree is supported.
  */
 export function select(root: Element, xpath: string): readonly Element[] {
   if (xpath.length > longest) throw new ToolError(exit.usage, `the XPath is longer than ${longest} characters`)

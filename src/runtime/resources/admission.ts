@@ -7,7 +7,7 @@ import { type Element, within } from '../../formats/cib/xml.ts'
 import { type Admission, clusterOf, type Member } from './cluster.ts'
 
 export interface Validation extends Admission {
-  /** The CIB that this one replaces. `unknown` in a client, which leaves the verdict on the schema to the node. */
+  /** The CIB that this one replaces. A client passes `unknown`, which leaves schema validation to the node. */
   readonly previous?: Element | 'unknown' | undefined
 }
 

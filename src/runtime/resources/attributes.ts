@@ -16,7 +16,7 @@ import { nameIn } from './cluster.ts'
 import { machineState } from './machines.ts'
 import type { Surroundings } from './surroundings.ts'
 
-/** `value` is the latest. `written` is what the scheduler sees: it lags by `dampen` milliseconds, and a private one has none. */
+/** `value` is the latest value. `written` is the one that the scheduler sees: it lags by `dampen` ms, and is null if `private`. */
 export type TransientAttribute = {
   readonly node: string
   readonly name: string
@@ -58,7 +58,7 @@ export function attributeRequests(
   function assignmentOf(target: NodeId, { name, value }: Update): Value {
     if (value === null) return rec({ kind: 'Unset' })
     if (value === undefined) return rec({ kind: 'KeepValue' })
-    // Encrypted anew, the same secret would count as a change.
+    // Reuse the stored value: encrypting the same secret again would give another ciphertext, which counts as a change.
     const held = machineState(node, state(), 'Attributes')?.table.get(target)?.get(name)?.current
     return rec({ kind: 'Assign', value: held && decrypted(held.exact) === value ? held : attributeValue(name, value) })
   }
@@ -76,7 +76,7 @@ export function attributeRequests(
     const result = await atMost(system.clock, timeoutMs, answer)
     waiting.delete(id)
     if (result === 'TooMany') return { error: `a node can have at most ${mostAttributes} transient attributes` }
-    // Pacemaker accepts those of an offline node too, and erases them when it joins.
+    // Pacemaker also accepts attributes for an offline node, and erases them when the node joins.
     if (result) return { done: true, ...(result === 'NotMember' && { dropped: true }) }
     hear(rec({ kind: 'WithdrawUpdate', id }))
     return { error: 'the membership is changing; the attribute may not have been set' }
@@ -99,7 +99,7 @@ export function attributeRequests(
   }
 }
 
-/** Traces record it, so a secret is encrypted, and hidden from rules. */
+/** Traces record the value, so a secret is encrypted, and rules see it masked. */
 function attributeValue(name: string, text: string): AttributeValue {
   const promotion = promotionsOf(new Map([[name, text]])).at(0) ?? null
   const health = name.startsWith('#health')

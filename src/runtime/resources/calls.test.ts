@@ -89,7 +89,7 @@ test('a probe has the timeout of the monitor, and not its depth', () => {
   expect([env?.timeout, env?.op_target_rc, env?.OCF_CHECK_LEVEL]).toEqual(['7000', undefined, undefined])
 })
 
-test('a monitor is delayed once, follows changes of its operation, and keeps the parameters of what runs', () => {
+test('a monitor is delayed once, follows changes of its operation, and keeps the parameters of the running instance', () => {
   const { plan, run } = stage()
   const first = plan(web('a'))('monitor', 1_000)
   const again = () => run(first?.job as Job)

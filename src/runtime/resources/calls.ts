@@ -14,21 +14,21 @@ import { instanceOf, parametersOf, startParametersOf } from './operations.ts'
 
 /** Turns jobs into agent calls, and remembers with which parameters each resource is active. */
 export interface AgentCalls {
-  /** Before the job runs. */
+  /** Stores the call for a job before the job runs. */
   readonly set: (job: Job, call: Call) => void
   /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
   readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
   readonly ended: (operation: Operation, result: Ended) => void
-  /** The call with which it is active, or may be. */
+  /** The call whose parameters the resource is, or may be, running with. */
   readonly activeCall: (instance: Instance) => Operation | undefined
 }
 
-/** Those of a ring node, with the attributes that their actions have in the transition graph. */
+/** The agent calls of a ring node, which carry the attributes that their actions have in the transition graph. */
 export interface Calls extends AgentCalls {
   readonly planned: (planned: Planned) => void
   /** `action` is an index into the actions of the latest transition. */
   readonly initiated: (job: Job, action: number) => void
-  /** Parameters of an active resource that the CIB has changed. Nothing if none has, or the start operation's own are among them. */
+  /** The changed parameters of an active resource. Undefined if there are none, or if the start operation sets one of them. */
   readonly driftOf: (
     instance: Instance,
   ) => { readonly running: Operation; readonly names: readonly string[] } | undefined
@@ -44,10 +44,10 @@ export interface Plan {
 }
 
 export interface Call {
-  /** The CIB that it was made from. */
+  /** The source text of the CIB from which the call was built. */
   readonly source: string
   readonly action: Action | undefined
-  /** A transition has asked for it. */
+  /** Whether the call belongs to a transition. */
   readonly planned: boolean
   /** The parameters of the resource, without those of the operation. */
   readonly ofResource: Texts
@@ -56,7 +56,7 @@ export interface Call {
 }
 
 export function createCalls(cluster: () => Cluster, here: () => number): Calls {
-  /** Most transitions have nothing for this node, and the XML of a new CIB need not be read while the ring waits. */
+  /** The plan is built lazily: most transitions have no action for this node, and parsing a new CIB would delay the token. */
   let planned: Planned | undefined
   let made: Plan | undefined
   const latestPlan = (): Plan | undefined => (made ??= planned && planOf(planned))
@@ -94,7 +94,7 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
 
 interface Sources {
   readonly unplanned: (job: Job) => Call
-  /** Before each run of a recurring operation. */
+  /** Updates the call before each run of a recurring operation. */
   readonly refreshed: (call: Call, job: Job) => Call
 }
 
@@ -139,7 +139,7 @@ export function agentCalls(sources: Sources): AgentCalls {
   }
 }
 
-/** A job that no transition has asked for gets the parameters of its resource, and the node. */
+/** A job outside any transition gets only the parameters of its resource and the name of its node. */
 export function unplannedCall(cluster: Cluster, host: number, job: Job): Call {
   const { source, cib } = cluster
   const ofResource = parametersOf(cluster, host, job.name)
@@ -147,13 +147,13 @@ export function unplannedCall(cluster: Cluster, host: number, job: Job): Call {
   return { source, action: undefined, planned: false, ofResource, attributes, first: false }
 }
 
-/** Whether the resource has the parameters of this call afterwards. Even a start that failed may have left something. */
+/** Whether the resource has the parameters of this call afterwards. Even a failed start may have left it partly active. */
 export function setsParameters(task: string, result?: Ended): boolean {
   if (task === 'reload-agent') return result?.status === statuses.done && result.code === codes.ok
   return task === 'start' || task === 'migrate_from'
 }
 
-/** A job names the agent that is configured now. If that has changed, only the old one can take down what runs. */
+/** The earlier call whose agent and parameters this job must use. If the configured agent has changed, only the old one can stop it. */
 function undoneBy(
   { task, class: standard, provider, type }: Job,
   started: Operation | undefined,
@@ -195,8 +195,8 @@ export function callIn({ cluster, host, attributesOf }: Plan, { name, task }: Jo
 }
 
 /**
- * A recurring monitor follows changes of its operation. It keeps the parameters of its resource: when those change, what runs has
- * the old ones until it is restarted.
+ * Applies changes of its operation to a recurring monitor. The call is kept if the parameters of the resource have changed, because the
+ * running instance has the old ones until it is restarted.
  */
 function refreshed(call: Call, job: Job, plan: Plan): Call {
   const { work, host, cluster } = plan
@@ -214,7 +214,7 @@ function refreshed(call: Call, job: Job, plan: Plan): Call {
   return { ...now, attributes: { ...now.attributes, meta } }
 }
 
-/** A stop undoes what was `started`, whatever the CIB says by now. Only the parameters of the stop operation itself are new. */
+/** A stop uses the parameters in `started`, even if the CIB has changed. Only those of the stop operation itself are current. */
 function parametersFor({ attributes, ofResource }: Call, started: Texts | undefined): Texts {
   const all = defined({ ...attributes.parameters, crm_feature_set: featureSet })
   return started ? new Map([...started, ...[...all].filter(([name, value]) => ofResource.get(name) !== value)]) : all

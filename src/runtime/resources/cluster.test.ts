@@ -27,7 +27,7 @@ describe('nodes of the ring', () => {
   })
 })
 
-test('what a file says of the state of a cluster is left out', () => {
+test('the cluster state in a file is dropped', () => {
   const state = `<status><node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member">
     <transient_attributes id="1"><instance_attributes id="now"><nvpair id="s" name="standby" value="on"/>
     </instance_attributes></transient_attributes></node_state>
@@ -43,7 +43,7 @@ test('what a file says of the state of a cluster is left out', () => {
   expect([read.tickets.size, read.quorate, read.coordinator, read.now]).toEqual([0, false, null, 0])
 })
 
-describe('a file that cannot be run is refused at its place', () => {
+describe('a file that cannot be run is refused with a line and column', () => {
   test.each([
     ['<cib>\n  <configuration>\n  </cib>', 'CB001 cib.xml:3:'],
     ['', 'CB001 cib.xml:1:1'],
@@ -61,7 +61,7 @@ describe('a file that cannot be run is refused at its place', () => {
   })
 })
 
-test('what machines get of a CIB has no secret, wherever the CIB has one', () => {
+test('the input of the machines contains no secret from any part of the CIB', () => {
   const set = (element: string) => meta({ password: 'hunter2', url: 'db://me:hunter2@host', rack: 'left' }, element)
   const nodes = `<nodes><node id="1" uname="alpha">${set('instance_attributes')}</node></nodes>`
   const text = cib(trial('web', set('meta_attributes') + meta({ unusual: 'hunter2' }, 'instance_attributes')), nodes)

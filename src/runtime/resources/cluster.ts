@@ -17,11 +17,11 @@ import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { encrypted } from '../../trace/encrypted.ts'
 import { textOf } from '../../trace/values.ts'
 
-/** A node of the ring, and what it is called there. */
+/** A ring node with its name. */
 export interface Member {
   readonly id: NodeId
   readonly name: string
-  /** Of a dynamic nodelist: a CIB that does not name it gets it only when it joins. */
+  /** Set with a dynamic nodelist: a CIB that does not list the node gains it only when the node joins. */
   readonly unseen?: true
 }
 
@@ -35,24 +35,24 @@ export function nameIn(cluster: Cluster, id: NodeId): string {
 
 export interface Admission {
   readonly toolsOf?: ToolsOf | undefined
-  /** The cluster may run this CIB already, so unsafe features are only warned of. `unsupported.ts` contains them. */
+  /** The cluster may be running this CIB already, so unsafe features are only warnings. `unsupported.ts` blocks their resources. */
   readonly stored?: boolean
-  /** Messages of limitations that the cluster's CIB has already: they do not stand in the way of another change. */
+  /** The messages of the limitations that the current CIB already has. They do not block another change. */
   readonly known?: () => ReadonlySet<string>
   /** Whether this satellite may be a node of the CIB. Without it, any may. */
   readonly isListed?: ((id: NodeId) => boolean) | undefined
-  /** The tree that the text was printed from, with the lines and columns that its author knows. */
+  /** The tree that the text was printed from. Its lines and columns refer to the author's input. */
   readonly tree?: Element | undefined
 }
 
-/** Whatever a live node hands to its machines ends up in traces. */
+/** Encrypts the XML, which may contain secrets, because every input of a live node's machines is recorded in traces. */
 export function withEncryptedSource(cluster: Cluster): Cluster {
   return rec({ ...cluster, source: encrypted(cluster.source) }) as Cluster
 }
 
 /**
- * What controllers are given of a CIB. Nodes that it does not list are added, as Pacemaker adds them; what it says of a cluster's
- * state is of another life, or of another cluster, and left out.
+ * Compiles a CIB to the controller's input. Members that it does not list are added, as in Pacemaker. Its status is dropped, since it
+ * describes an earlier run or another cluster.
  */
 export function clusterOf(
   text: string,
@@ -109,10 +109,10 @@ function whyNoSatellite({ id, name }: Member, members: readonly Member[], { isLi
   return isListed?.(id) === false ? `there is no satellite with nodeid ${id} in corosync.conf` : undefined
 }
 
-/** Bounds what sets and patterns can make of a short text. Some 25,000 resources fit. */
+/** Limits the compiled size, since resource sets and patterns can expand a short text greatly. About 25,000 resources fit. */
 const largest = 16 * 2 ** 20
 
-/** Of each severity. */
+/** The limit applies to each severity separately. */
 const mostFindings = 100
 
 function unsupportedIn(
@@ -131,7 +131,7 @@ function unsupportedIn(
   )
 }
 
-/** The scheduler's input has node attributes, meta attributes and options in clear. It needs no secret that no rule refers to. */
+/** Masks secrets that no rule refers to, since the scheduler's input has node attributes, meta-attributes and options in clear. */
 function withoutSecrets(root: Element): Element {
   const referred = new Set<string | undefined>()
   for (const { name, attributes } of descendants(root))
@@ -150,7 +150,7 @@ function withoutSecrets(root: Element): Element {
   return without(root)
 }
 
-/** Attributes of the root that say how a cluster was when it wrote the file. */
+/** Attributes of the root element that record the state of the cluster that wrote the file. */
 const ofItsState = ['have-quorum', 'dc-uuid', 'execution-date']
 
 function withMembers(root: Element, members: readonly Member[]): Element {

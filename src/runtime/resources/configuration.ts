@@ -9,7 +9,7 @@ import { limitationsOf } from '../../policy/support/limitations.ts'
 import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 
-/** The XML of a running cluster, which has what the controller does not need: parameters, alerts, line numbers. */
+/** The parsed XML of a running cluster. It has the details that the controller omits: parameters, alerts and line numbers. */
 export interface Configuration {
   /** As it was written, with comments. */
   readonly tree: Element
@@ -20,7 +20,7 @@ export interface Configuration {
 }
 
 const cache = new Map<string, Configuration>()
-/** The CIB before and after a change, for two simulated sites. */
+/** Enough for the CIBs before and after a change, in each of two simulated sites. */
 const cached = 4
 
 export function configurationOf({ source }: Pick<Cluster, 'source'>): Configuration | undefined {

@@ -26,7 +26,7 @@ const stack: Stack = {
 }
 const nodeWith = (initial: Cluster) => (configureNode(stack, 1, { Controller: { initial } }) as { node: Node }).node
 
-/** The controller of node 1, on a ring with node 2, which the test plays. */
+/** The controller of node 1, on a ring with node 2, which the test simulates. */
 function stage(initial: Cluster, kept?: NodeState) {
   const node = nodeWith(initial)
   const said: Named[] = []
@@ -60,7 +60,7 @@ function stage(initial: Cluster, kept?: NodeState) {
     }
     other('Brings', { ring, report: rec({ ...blank, quorate: true, fresh: true, own: untouched }) })
   }
-  /** Agents succeed, until none is called any more. */
+  /** Completes agent calls successfully until there are no more. */
   function work(): void {
     const deed = now().steps.values.find(one => one.begun && one.deed.kind === 'Runs')?.deed
     if (deed?.kind !== 'Runs') return
@@ -77,7 +77,7 @@ function stage(initial: Cluster, kept?: NodeState) {
 const device = (inside = '') => `<primitive id="power" class="stonith" type="fence_test">${inside}</primitive>`
 const among = (those: readonly Member[]) => clusterOf(cib(device() + trial('web')), 'CIB', those).cluster as Cluster
 
-test('the half of a pair with the more important resources gets a head start', () => {
+test('of two nodes, the one with the higher-priority resources fences first', () => {
   const text = cib(device() + trial('web', meta({ priority: '5' })))
     .replace(
       '<crm_config/>',
@@ -107,10 +107,10 @@ test('a node unfences itself before it runs anything, once, and stays online', (
   expect(all('FencingWanted')).toMatchObject([unfencing])
 })
 
-test('another CIB brings in a member without fencing it, while actions are under way', () => {
+test('a new CIB adds a member without fencing it, while actions are pending', () => {
   const alpha = { id: 1, name: 'alpha' }
   const { hear, work, all, status } = stage(among([alpha]))
-  // Its name moves the other node to the second place.
+  // Its name moves the other node to the second index.
   const cluster = among([alpha, { id: 2, name: 'aleph' }])
   hear('Ask', { id: 1, order: rec({ kind: 'Configure', cluster, changed: setOf([]) }) })
   work()
@@ -124,7 +124,7 @@ test('a node that is not in the CIB may leave at once', () => {
   expect(all('Released').length).toBe(1)
 })
 
-test('with a dynamic nodelist another CIB keeps a delisted node until it is fenced, and adds no unseen one', () => {
+test('with a dynamic nodelist a new CIB keeps a delisted node until it is fenced, and adds no unseen one', () => {
   const { work, form, hear, now } = stage(among(members))
   const listed = [
     { id: 1, name: 'alpha', unseen: true },

@@ -8,7 +8,7 @@ import { limitationNotes } from './unsupported.ts'
 
 const changes: readonly string[] = ['Loaded', 'Synchronized', 'Reconfigured']
 
-/** Of the encrypted text. The copy of a larger CIB waits for the next tick of the minute or the shutdown, so that a change is cheap. */
+/** A size of the encrypted text. A larger CIB is copied only at the next minute tick or at shutdown, which keeps changes cheap. */
 const largestAtOnce = 64 * 2 ** 10
 
 const tokenRoundMs = 50
@@ -16,8 +16,8 @@ const tokenRoundMs = 50
 const withoutPlace = (note: string): string => note.replace(/:\d+:\d+/, '')
 
 /**
- * For the operator: logs what nodes do not support of a CIB, unless the last had it too, and writes its XML to the state folder, since the
- * state file has it encrypted. Nothing reads that copy.
+ * Logs the unsupported features that are new in each CIB, and copies its XML to the state folder for the operator, since the state file
+ * has it encrypted. Muster never reads that copy.
  */
 export function currentCib(folder: string, { cluster, system, log }: Surroundings): Listener {
   const file = path.join(folder, 'current-cib.xml')
@@ -26,7 +26,7 @@ export function currentCib(folder: string, { cluster, system, log }: Surrounding
   let logged: ReadonlySet<string> = new Set()
 
   function changed(): void {
-    // The acknowledgement and the token go round first: a copy takes two syncs, and a large CIB takes long to read.
+    // Let the acknowledgement and the token go out first: the copy needs two fsyncs, and a large CIB is slow to parse.
     if (last === undefined) publish()
     else if (last !== cluster().source) system.clock.after(tokenRoundMs, publish)
   }

@@ -10,11 +10,11 @@ import { changeOf } from '../../policy/summary.ts'
 import { rejectionsOf } from '../../policy/why/comparison.ts'
 import { endedText } from './words.ts'
 
-/** The ring waits while a transition is put into words. */
+/** Limits the log lines of one transition, since the token waits while they are formatted. */
 const mostExplained = 50
 const changing: readonly Task[] = ['Start', 'Stop', 'Promote', 'Demote', 'MigrateFrom']
 
-/** What a transition does and why, with the failures that led to it. */
+/** Log lines for the decisions of a transition, with their reasons and the failures that caused them. */
 export function decisionLines({ transition: { work, synapses }, host }: Planned): string[] {
   const actions = synapses.items.map(({ action }) => actionAt(work, action))
   const fencings = actions.flatMap(({ task, key, host: target, reason }) =>
@@ -25,7 +25,7 @@ export function decisionLines({ transition: { work, synapses }, host }: Planned)
   const changed = [
     ...new Set(actions.flatMap(({ task, resource }) => (resource !== null && changing.includes(task) ? resource : []))),
   ].filter(id => resourceAt(work, id).sort === 'Primitive')
-  // What runs already comes first: nobody asks why a resource was started.
+  // Active resources come first, since a plain start needs the least explanation.
   const isNew = (id: number): number => Number(resourceAt(work, id).active.size === 0)
   const explained = changed.sort((a, b) => isNew(a) - isNew(b) || a - b).slice(0, mostExplained)
   const more = changed.length - explained.length
@@ -37,7 +37,7 @@ export function decisionLines({ transition: { work, synapses }, host }: Planned)
   ]
 }
 
-/** The node on which an operation failed has logged that itself. */
+/** A failure on this node is omitted, because it was logged when the operation ended. */
 function failureLines(work: Work_, id: number, here: number): string[] {
   const { name, failed, active, threshold } = resourceAt(work, id)
   if (!failed) return []

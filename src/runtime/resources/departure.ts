@@ -8,8 +8,8 @@ import { replaceFile } from '../host/files.ts'
 import type { Surroundings } from './surroundings.ts'
 
 /**
- * Records what a clean shutdown leaves behind, for the ticket member on this machine. Without the record, that member assumes that
- * resources are active, so a failure to write it is safe. The record of the last shutdown is set aside before anything can start.
+ * Records the resources that a clean shutdown leaves active, for the ticket member on this machine. Without the record, that member
+ * assumes that resources are active, so a failed write is safe. The previous record is renamed before any resource can start.
  */
 export function departureRecorder(folder: string, controller: () => ControllerState, around: Surroundings): Listener {
   const { system, here, log } = around

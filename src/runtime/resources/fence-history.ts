@@ -8,20 +8,20 @@ export type FencingEvent = {
   readonly target: string
   /** `reboot`, `off`, or `on` for unfencing. */
   readonly action: string
-  /** After a failure on all members: the one that tried first. */
+  /** If all members failed, this is the one that tried first. */
   readonly executor: string
-  /** The node on which an operator asked for it; null if the scheduler did. */
+  /** The node on which an operator requested the fencing; null if the scheduler did. */
   readonly origin: string | null
   readonly status: 'success' | 'failed' | 'pending'
   /** When it ended, in ISO 8601. */
   readonly at: string | null
-  /** What a success rests on. */
+  /** The means by which a successful fencing was achieved. */
   readonly via?: 'device' | 'watchdog' | 'confirmation'
 }
 
 const vias = { ByDevice: 'device', ByWatchdog: 'watchdog', ByOperator: 'confirmation' } as const
 
-/** The oldest first, and then what is pending. */
+/** The finished fencings, oldest first, followed by the pending ones. */
 export function fenceHistoryOf(node: Node, state: NodeState): FencingEvent[] {
   const cluster = machineState(node, state, 'Controller')?.replica.cluster
   const history = machineState(node, state, 'FenceHistory')

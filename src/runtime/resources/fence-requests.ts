@@ -30,7 +30,7 @@ function answerTo(name: string, outcome: FenceOutcome | undefined): Json {
   }
 }
 
-/** Fencing by hand and the history, for `spec/cluster/fence-history.mu`. */
+/** Handles an operator's requests for fencing and for the fencing history, with `spec/cluster/fence-history.mu`. */
 export function fenceRequests(
   { node, state }: RequestsOptions,
   { cluster, hear, system: { clock } }: Surroundings,
@@ -66,7 +66,7 @@ export function fenceRequests(
     )
   }
 
-  /** A target that boots quickly is in the next ring, and only that ring delivers the result. */
+  /** Waits for a new success in the history. A target that reboots quickly joins the next ring, and only that ring delivers the result. */
   async function isRecorded(target: NodeId, known: ReadonlySet<string>): Promise<boolean> {
     const deadline = clock.now() + lateMs
     while (successesOf(target).every(one => known.has(one))) {

@@ -39,7 +39,7 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
       if (target) topology = await topologyOf(cluster(), here(), target, actionsOf)
     } catch (error) {
       if (!(error instanceof Intractable)) throw error
-      // No device is tried: without its level, one of two power supplies would pass for a fencing.
+      // No device is tried: without the levels, cutting one of two power supplies would count as a successful fencing.
       log('fencing', `fencing-topology: ${error.message.replace('rsc-pattern', 'target-pattern')}`)
     }
     if (levelsOf(topology, 'off').size === 0 && !selfFencing?.has(node))
@@ -112,7 +112,7 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
 
 const metadataTimeout = 10_000
 
-/** Each agent is asked until it has named its actions once. */
+/** Caches the actions of each fence agent. The metadata is read again until it lists an action. */
 function readingMetadata(executor: Executor): ActionsOf {
   const known = new Map<string, readonly string[]>()
   return async type => {

@@ -13,10 +13,10 @@ import type { Surroundings } from './surroundings.ts'
  * parameters of its start can find it again, so they are kept in the state folder.
  */
 export interface Inheritance {
-  /** Tells the controller what the last daemon had active. */
+  /** Reports to the controller the resources that were active under the previous daemon. */
   readonly announce: () => void
   readonly probeOf: (job: Job) => Operation | undefined
-  /** Before a call, and again with its result. */
+  /** Called before each agent call, and again with its result. */
   readonly note: (job: Job, operation: Operation, result?: Ended) => void
   readonly close: () => void
 }
@@ -31,7 +31,7 @@ interface Entry {
   readonly meta: Pairs
 }
 
-/** A burst of starts costs few writes: one in so many milliseconds, or in one for each entry. */
+/** Writes are delayed by this time, or by 1 ms for each entry if that is longer, so that a burst of starts causes few of them. */
 const coalescingMs = 200
 const largest = 16 * 1024 * 1024
 
@@ -58,7 +58,7 @@ export function inheritanceOf(
       if (size > largest) throw new RangeError('too large')
       return (JSON.parse(system.files.read(file)) as Record<string, Json>[]).map(entryOf)
     } catch {
-      // Without the cause, which would quote parameters.
+      // The error is not logged, because it could quote secret parameters.
       log(
         'resource',
         `${file} is unreadable: resources that were removed or changed since the last run are not looked for`,

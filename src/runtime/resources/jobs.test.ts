@@ -13,7 +13,7 @@ import { cib, clusterIn, job, trial } from './testing/cib.ts'
 
 const cluster = clusterIn(cib(trial('web')))
 
-/** Recurring monitors hang, and all else prints this. */
+/** Recurring monitors hang, and all other actions print the given output. */
 function stage(output = '') {
   const [asked, heard]: [Operation[], Named[]] = [[], []]
   const executor = {
@@ -38,7 +38,7 @@ function stage(output = '') {
   return { asked, heard, run }
 }
 
-test('monitors that hang in all places keep no stop out, and one that waits for a place is cancelled', async () => {
+test('hanging monitors in all slots do not block a stop, and a queued monitor is cancelled', async () => {
   const { run, heard } = stage()
   for (let i = 0; i < 2 * availableParallelism(); i++) await run(job(`other-${i}`, 'monitor', { interval: 1 }))
   await run(job('web', 'monitor', { interval: 1 }))

@@ -17,7 +17,7 @@ export interface Jobs extends Listener {
   readonly close: () => void
 }
 
-/** Every member stores it. The log has all of it. */
+/** Limits the exit reason that every member stores. The local log has the full text. */
 const longestReason = 256
 
 /** Runs the jobs of a ring node, and reports their results to the controller. */
@@ -50,7 +50,7 @@ export function jobs(around: Surroundings, inherited?: Inheritance): Jobs {
   return { ...together([{ hears: kind => hearers[kind] }, runner]), close: runner.close }
 }
 
-/** Runs what the machine `Executor` asks for. Where nothing `settles`, agents that rely on that are not told of a local start. */
+/** Runs the jobs of the machine `Executor`. With `never settles`, an agent that expects settling stops gets no notice of a local start. */
 export function jobRunner(
   { executor, hear, log, system }: Omit<Surroundings, 'cluster' | 'here'>,
   calls: AgentCalls,
@@ -59,9 +59,9 @@ export function jobRunner(
 ): Jobs & { readonly metadataOf: ReturnType<typeof agentMetadata> } {
   const throttle = createThrottle(executor.run, system.clock, system.cores)
   const metadataOf = agentMetadata(executor)
-  /** Recurring monitors whose last result was degraded: that is logged when it changes. */
+  /** Recurring monitors whose last result was degraded. Only changes of that state are logged. */
   const degraded = new Set<string>()
-  /** Probes that are no actions of a transition: for what the last daemon left active, or a migration. */
+  /** Probes outside any transition: of resources that the previous daemon left active, or for a migration. */
   const unplanned = new Set<string>()
 
   async function run({ job, notice }: Run): Promise<void> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { limited } from './limited.ts'
 
-/** Work that ends when it is told to. */
+/** Tasks that the test completes on demand. */
 function works(count: number) {
   const begun: number[] = []
   const ends: (() => void)[] = []
@@ -14,7 +14,7 @@ function works(count: number) {
   return { all, begun, end: (i: number) => ends[i]?.() }
 }
 
-test('so many work at once, the others in the order in which they came', async () => {
+test('tasks beyond the limit wait in order of arrival', async () => {
   const { all, begun, end } = works(5)
   const inPlace = limited(2)
   const done = all.map(inPlace)
@@ -28,13 +28,13 @@ test('so many work at once, the others in the order in which they came', async (
   end(3)
   end(4)
   expect(await Promise.all(done)).toEqual([0, 1, 2, 3, 4])
-  // All places are free again.
+  // All slots are free again.
   const more = works(3)
   for (const one of more.all) void inPlace(one)
   expect(more.begun).toEqual([0, 1])
 })
 
-test('work that fails gives its place away', async () => {
+test('a task that fails releases its slot', async () => {
   const inPlace = limited(1)
   const bad = inPlace(() => Promise.reject(new Error('oh')))
   const good = inPlace(async () => 'done')

@@ -1,4 +1,4 @@
-/** Lets so many work at once; the others wait in the order in which they came. */
+/** A semaphore: runs at most `max` tasks at once, and queues the others in order of arrival. */
 export function limited(most: number): <T>(work: () => Promise<T>) => Promise<T> {
   const waiting: (() => void)[] = []
   let busy = 0
@@ -8,7 +8,7 @@ export function limited(most: number): <T>(work: () => Promise<T>) => Promise<T>
     try {
       return await work()
     } finally {
-      // Whoever waits takes the place that becomes free.
+      // The first waiting task inherits the slot.
       const next = waiting.shift()
       if (next) next()
       else busy--

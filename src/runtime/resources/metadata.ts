@@ -3,9 +3,9 @@ import { isTrue } from '../../policy/blocks.ts'
 import type { Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 
-/** What the resource manager needs of an agent's metadata. */
+/** The parts of an agent's metadata that the resource manager uses. */
 export interface Metadata {
-  /** It declares the parameter `settling_stop`. */
+  /** Whether the agent declares the parameter `settling_stop`. */
   readonly settles: boolean
   /** Parameters that its action `reload-agent` applies. */
   readonly reloadable: ReadonlySet<string>
@@ -14,7 +14,7 @@ export interface Metadata {
 const timeout = 5_000
 const none: Metadata = { settles: false, reloadable: new Set() }
 
-/** Each agent is asked until it has answered once. */
+/** Caches the metadata of each OCF agent. It is requested again if the agent did not run to its end. */
 export function agentMetadata(executor: Executor): (operation: Operation) => Promise<Metadata> {
   const answers = new Map<string, Promise<Metadata>>()
 
@@ -22,7 +22,7 @@ export function agentMetadata(executor: Executor): (operation: Operation) => Pro
     const asked = { resource: agent, task: 'meta-data', timeout, meta: new Map() }
     const { status, output = '' } = await executor.run({ ...operation, ...asked })
     if (status !== 0) answers.delete(agent)
-    // From the root element on: agents name a document type, which the reader refuses.
+    // Skip to the root element: agents declare a DOCTYPE, which the XML reader rejects.
     const { root } = readXml(output.slice(Math.max(0, output.indexOf('<resource-agent'))), agent)
     const parameters = childrenOf(within(root, 'parameters'), 'parameter').map(one => one.attributes)
     const reloads = childrenOf(within(root, 'actions'), 'action').some(one => one.attributes.name === 'reload-agent')

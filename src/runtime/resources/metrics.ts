@@ -19,9 +19,9 @@ import { type FencingEvent, fenceHistoryOf } from './fence-history.ts'
 import { machineState } from './machines.ts'
 import { shownAttributes } from './status.ts'
 
-/** What ha_cluster_exporter reads from crm_mon and cibadmin, with its names and labels, and the fencing history. */
+/** The metrics that ha_cluster_exporter derives from crm_mon and cibadmin, with its names and labels, and the fencing history. */
 export function resourceMetrics({ node, state }: Pick<Host, 'node' | 'state'>): Service {
-  // To unpack the history is most of the cost, and it changes less often than scrapers ask.
+  // The text is cached: unpacking the history is most of the cost, and the CIB changes less often than it is scraped.
   let last: { readonly cib: Cib; readonly text: string } | undefined
   return {
     metrics: () => {
@@ -165,7 +165,7 @@ function fencingMetrics(history: readonly FencingEvent[]): Metric[] {
   ]
 }
 
-/** The last of the samples with the same labels: a scraper rejects duplicates. */
+/** Keeps the last of the samples with equal labels, since a scraper rejects duplicates. */
 function distinct<Row extends readonly [Sample[0], unknown]>(samples: readonly Row[]): Row[] {
   return [...new Map(samples.map(one => [Object.values(one[0]).join('\0'), one])).values()]
 }

@@ -8,8 +8,8 @@ import type { Stored } from '../host/store.ts'
 import { clusterOf, entryIn, nameIn, withEncryptedSource } from './cluster.ts'
 
 /**
- * Stored CIB 1 was the controller's replica, status included. Its configuration and standby carry over. Grants of tickets and the
- * states of other nodes must not, and resources are probed anyway.
+ * Upgrades the stored state of earlier releases. Format 1 was the controller's replica, status included. Its configuration and standby
+ * carry over. Ticket grants and the states of other nodes must not, and resources are probed anyway.
  */
 export function withCurrentCib(stored: Stored): Stored | string {
   const old = stored.Controller?.replica as { readonly cluster: { readonly devices?: unknown } } | undefined
@@ -38,14 +38,14 @@ export function withCurrentCib(stored: Stored): Stored | string {
   }
 }
 
-/** They had fewer fields, and do not carry over. */
+/** Fail counts had fewer fields in format 1, and do not carry over. */
 function withoutFailCounts(cluster: object): Json {
   return JSON.parse(JSON.stringify(cluster), (name, value) =>
     name === 'failures' && Array.isArray(value) ? [] : value,
   )
 }
 
-/** Stored CIB 2 had no history. */
+/** Format 2 had no edit history. */
 function withEditLog(stored: Stored): Stored {
   const old = stored.CibStore?.stored as
     | { readonly current: object; readonly discarded: readonly object[] }
@@ -59,7 +59,7 @@ function withEditLog(stored: Stored): Stored {
   }
 }
 
-/** The text is read again, which leaves secrets out of the scheduler's input. The nodes stay: a dynamic nodelist changes them. */
+/** Compiles the text again, which masks secrets in the scheduler's input. The nodes are kept, since a dynamic nodelist changes them. */
 function withoutStatus(old: Cluster): Cluster {
   const members = old.hosts.keys.map(id => ({ id, name: nameIn(old, id) }))
   const { cib } = clusterOf(old.source, 'CIB', members, { stored: true }).cluster ?? old

@@ -8,7 +8,7 @@ import type { MachineConfig } from '../control/configure.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { clusterOf, type Member } from './cluster.ts'
 
-/** What a corosync.conf says to the machine `Nodelist`. */
+/** The part of a corosync.conf that the machine `Nodelist` uses. */
 export function listingOf({ dynamic, totem, nodes }: CorosyncConf): Listing {
   return rec({
     dynamic: dynamic === true,
@@ -22,7 +22,7 @@ export function nodelistConfig(conf: CorosyncConf, { id, name }: Member): Machin
   return { listing: listingOf(conf), entry: cluster?.cib.nodes.items[0] ?? null }
 }
 
-/** The nodes for another CIB. Those of the present one stay while they are listed, or may still run something. */
+/** The nodes for a new CIB. The current nodes are kept while they are listed, or may still run resources. */
 export function membersFor(listed: readonly Member[], { replica, members }: ControllerState): readonly Member[] {
   if (!listed.some(one => one.unseen)) return listed
   const ring = ringNodesOf(replica.cluster)
@@ -45,7 +45,7 @@ export function obstacleText(node: NodeId, obstacle: Obstacle): string {
   return `Node ${node} ${obstacles[obstacle]}`
 }
 
-/** Logs what the machine `Nodelist` does and what it puts off. */
+/** Logs the changes that the machine `Nodelist` makes or defers. */
 export function nodelistNews(log: (text: string) => void): Listener {
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
     Amend: signal => {

@@ -18,11 +18,11 @@ test('a rule gives a node parameters of its own', () => {
   expect(parametersOf(clusterIn(text), 1, 'web').get('state')).toBe('/beta')
   expect(parametersOf(clusterIn(text), 1, 'web').get('delay')).toBe('1s')
 })
-test('another CIB is read anew', () => {
+test('a changed CIB is parsed again', () => {
   expect(parametersOf(clusterIn(text.replaceAll('/all', '/new')), 0, 'web').get('state')).toBe('/new')
   expect(parametersOf(clusterIn(text), 0, 'web').get('state')).toBe('/all')
 })
-test('what is not configured any more has no parameters', () => {
+test('a resource that is no longer configured has no parameters', () => {
   expect(parametersOf(clusterIn(text), 0, 'old')).toEqual(new Map())
   expect(parametersOf(clusterIn(text), 7, 'web')).toEqual(new Map())
 })

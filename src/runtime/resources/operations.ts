@@ -8,12 +8,12 @@ import { memoised } from '../../policy/lookup.ts'
 import { type Parameterized, parametersIn, textsOf } from '../../policy/parameters.ts'
 import { configurationOf } from './configuration.ts'
 
-/** Of a primitive on a node; none if it is not configured. */
+/** The parameters of a primitive on a node. The map is empty if the primitive is not configured. */
 export function parametersOf(cluster: Cluster, host: number, resource: string): ReadonlyMap<string, string> {
   return find(cluster, host, resource)?.parameters ?? new Map()
 }
 
-/** The same with those of its start operation: a change of any of them takes a restart. */
+/** The parameters of a primitive and of its start operation. A change of any of them requires a restart. */
 export function startParametersOf(cluster: Cluster, host: number, resource: string): ReadonlyMap<string, string> {
   const found = find(cluster, host, resource)
   if (!found) return new Map()
@@ -30,7 +30,7 @@ interface Found extends Parameterized {
 
 type Finder = (resource: string) => Found | undefined
 
-/** By host. A change of the CIB compares all its resources, and a transition asks for many at once. */
+/** Caches a finder for each host, since a CIB change compares all resources and a transition looks up many. */
 const finders = new WeakMap<Cluster, (host: number) => Finder>()
 
 function find(cluster: Cluster, host: number, resource: string): Found | undefined {
@@ -52,7 +52,7 @@ function finderOn(cluster: Cluster, host: number): Finder {
   }
 }
 
-/** As agents know it: `web`, or `web:1` of a unique clone. */
+/** The instance name that agents see: `web`, or `web:1` for a unique clone. */
 export function instanceOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
   return number === null ? name : `${name}:${number}`
 }

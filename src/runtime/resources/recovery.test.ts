@@ -8,7 +8,7 @@ import { job, meta } from './testing/cib.ts'
 const failure = `<lrm_rsc_op id="x_last_failure_0" operation="monitor" call-id="7" rc-code="7" op-status="0" interval="1000"
  transition-key="2:1:0:x"/>`
 
-/** What stops on node a are told, where all of these run with so many failures. */
+/** The notices of the stops on node a, where these resources run with these fail counts. */
 function told(counts: Readonly<Record<string, number>>, parts: Parts): string[] {
   const all = Object.entries(counts)
   const history = all.map(([id, count]) => runs(id, count > 0 ? failure : '')).join('')

@@ -20,7 +20,7 @@ export interface Replacement {
   readonly warnings: readonly string[]
 }
 
-/** What a text makes of the cluster, or every reason to refuse it, one a line. `lenient`: only new limitations count. */
+/** Compiles a replacement CIB, or returns all errors, one on each line. With `lenient`, only new limitations are reported. */
 export function replacementOf(
   text: string,
   current: Cluster,
@@ -56,8 +56,8 @@ function withTransient(cluster: Cluster, current: Cluster): Cluster {
 }
 
 /**
- * Rules make parameters depend on the node, so they are compared where the resource is active, or else on all nodes. Those of
- * `unchanged` resources are not computed.
+ * The resources whose start parameters differ. Rules make parameters depend on the node, so they are compared on the nodes where the
+ * resource is active, or else on all nodes. Resources in `unchanged` are skipped.
  */
 export function changedIn(
   before: Cluster,

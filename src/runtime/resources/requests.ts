@@ -36,7 +36,7 @@ export interface Requests extends Listener {
 export interface RequestsOptions {
   readonly node: Node
   readonly state: () => NodeState
-  /** As corosync.conf lists them now. */
+  /** The nodes that corosync.conf currently lists. */
   readonly members: () => readonly Member[]
 }
 
@@ -50,7 +50,7 @@ const unconfirmed = 'the request was not confirmed by all members, and may still
 export function createRequests({ node, state, members }: RequestsOptions, around: Surroundings): Requests {
   const { cluster, hear, system } = around
   const waiting = new Map<number, (done: boolean | 'stale') => void>()
-  /** By ticket, the last request that was done, and on which ring. */
+  /** For each ticket, the last completed request and the ring on which it completed. */
   const ticketsDone = new Map<string, TicketSituation>()
   let count = 0
   const controller = () => machineState(node, state(), 'Controller') as ControllerState
@@ -100,7 +100,7 @@ export function createRequests({ node, state, members }: RequestsOptions, around
     return stopped === null ? { done: true } : { done: true, stopped }
   }
 
-  /** These verbs answer without the epoch. */
+  /** Omits the epoch, which the answers to these requests do not have. */
   async function edit(request: EditRequest): Promise<Result> {
     const result = await editor.edit(request)
     return 'error' in result ? result : { done: true, ...(result.warnings && { warnings: result.warnings }) }
@@ -121,7 +121,7 @@ export function createRequests({ node, state, members }: RequestsOptions, around
   }
 
   async function cleanUp(resource: string | undefined, on: string | undefined): Promise<Result> {
-    // Also those that were configured once, and may still run.
+    // The status also lists removed resources that may still be running.
     const all = resourcesStatus(node, state())?.resources ?? []
     const known = all.map(one => one.name)
     const isKnown = (name: string) =>

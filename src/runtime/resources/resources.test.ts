@@ -7,7 +7,7 @@ import type { Ended, Fencing, Operation } from './agents/operation.ts'
 import { createResources, type Resources } from './resources.ts'
 import { cib, clusterIn, job, members, trial } from './testing/cib.ts'
 
-/** Resources of node 1, whose executor answers as it is told, and the machine beside them, which a test plays. */
+/** The resource service of node 1, with a scripted executor. The test emits the signals of the machines. */
 function stage(text = cib(`<primitive id="power" class="stonith" type="fence_test"/>${trial('web')}`)) {
   const heard: Named[] = []
   const logged: string[] = []
@@ -48,8 +48,8 @@ beforeEach(() => void vi.useFakeTimers({ now: 1_000_000 }))
 afterEach(() => void vi.useRealTimers())
 const rest = () => vi.advanceTimersByTimeAsync(0)
 
-describe('what the controller wants', () => {
-  test('is run, and it hears how that ended, and when', async () => {
+describe('the resource service', () => {
+  test('runs a job, and reports its result and time to the controller', async () => {
     const { says, asked, heard, logged } = stage()
     const start = job('web', 'start')
     says('Run', { job: start, notice: null })
@@ -60,7 +60,7 @@ describe('what the controller wants', () => {
     ])
     expect(logged).toEqual(['start of web done'])
   })
-  test('is stopped as it was started, whatever the CIB says by now', async () => {
+  test('stops a resource with the parameters of its start, even if the CIB has changed', async () => {
     const named = (ip: string) =>
       cib(trial('web', `<instance_attributes id="a"><nvpair id="b" name="ip" value="${ip}"/></instance_attributes>`))
     const { says, asked, replace, answers } = stage(named('1'))
@@ -82,7 +82,7 @@ describe('what the controller wants', () => {
     await run('stop')
     expect(ips()).toEqual(['1', '1', '2', '1', '2', '2'])
   })
-  test('is fenced, with the reason in the log', async () => {
+  test('fences a node, and logs the reason', async () => {
     const { says, asked, heard, logged, answers } = stage()
     const shot = { device: 'power', node: 2, name: 'beta', action: 'reboot', timeout: 9_000 }
     says('Shoot', shot)
@@ -102,7 +102,7 @@ describe('what the controller wants', () => {
       'power could not fence beta: no route',
     ])
   })
-  test('but cannot be fenced is told on every node, with what that means', () => {
+  test('logs a fencing that has failed on every member', () => {
     const { says, logged } = stage()
     says('FencingFailed', { node: 2, action: 'reboot', fencers: List.of(1), retry: 10_000 })
     expect(logged).toEqual(['Fencing of beta failed on alpha. Next attempt in 10 s'])
@@ -111,7 +111,7 @@ describe('what the controller wants', () => {
 
 describe('an order', () => {
   const confirm = { do: 'resources-confirm-fenced', node: 'beta' } as const
-  test('is done when the ring has heard it', async () => {
+  test('is done when the ring has delivered it', async () => {
     const { resources, heard, says } = stage()
     const answer = resources.ask(confirm)
     expect(heard).toEqual([rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
@@ -133,7 +133,7 @@ describe('an order', () => {
     expect(await answer).toEqual({ error: expect.stringContaining('may still take effect') })
     expect(heard.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
   })
-  test('for a lease that is over revokes, and is not repeated on the same ring', async () => {
+  test('for an expired lease revokes the ticket, and is not repeated on the same ring', async () => {
     const { resources, heard, says } = stage()
     const request = { do: 'resources-ticket', ticket: 'shop', granted: true, until: -1 } as const
     const answer = resources.ask(request)
@@ -150,7 +150,7 @@ describe('an order', () => {
     ],
     [{ do: 'resources-cleanup', resource: 'wbe' }, 'there is no resource wbe; there are power, web'],
     [{ do: 'resources-configure', cib: '<cib>\n<configuration>' }, '2:16: unclosed tag: configuration'],
-  ] as const)('that makes no sense is not said to anybody: %j', async (request, error) => {
+  ] as const)('that is invalid is not sent: %j', async (request, error) => {
     const { resources, heard } = stage()
     expect(await resources.ask(request)).toEqual({ error })
     expect(heard).toEqual([])
@@ -170,7 +170,7 @@ describe('a node that leaves', () => {
     says('Released', {})
     await retired
   })
-  test('ends by itself when it is released unasked', async () => {
+  test('exits when it is released without a shutdown request', async () => {
     const { says, logged } = stage()
     says('Released', {})
     await rest()
@@ -178,7 +178,7 @@ describe('a node that leaves', () => {
   })
 })
 
-test('the controller hears how late it is, until all is closed', async () => {
+test('the controller receives the time until the service is closed', async () => {
   const { resources, heard, logged } = stage()
   await vi.advanceTimersByTimeAsync(60_000)
   expect(heard).toEqual([rec({ kind: 'Clock', now: 1_060 })])

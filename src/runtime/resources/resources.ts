@@ -37,7 +37,13 @@ import { seconds } from './surroundings.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
-/** Runs for the machine `Controller` what it wants to be run on this node, and asks it for what operators want. */
+/**
+ * The resource manager's service on a ring node. The machines of `spec/cluster.mu` make all decisions. This folder carries out their
+ * signals, and turns requests from the control socket into their inputs:
+ * - `jobs`, `calls`, `throttle` and `agents/` run resource agents; `fencing` runs fence agents; `alerts/` runs alert agents.
+ * - `admission` and `cluster` validate and compile a CIB; `cib/` and `operator/` edit it.
+ * - `requests`, `status` and `metrics` answer clients; `remote/` serves satellites; `watchdog/` drives the watchdog device.
+ */
 export interface Resources extends Service {
   readonly hears: Listener['hears']
   readonly ask: (request: ResourceRequest) => Json | Promise<Json>
@@ -58,7 +64,7 @@ export interface ResourcesOptions extends RequestsOptions {
   readonly log: (event: string, text: string) => void
 }
 
-/** How often controllers hear how late it is. */
+/** The interval at which the controller receives the wall-clock time. */
 const tick = 60_000
 const verbs: readonly ResourceRequest['do'][] = [
   'resources',

@@ -21,7 +21,7 @@ export function conflictText(node: string, revision: Revision): string {
   )
 }
 
-/** Logs each change of the CIB, and writes the loser of a conflict to the state folder. */
+/** Logs each change of the CIB, and writes the version that lost a conflict to the state folder. */
 export function revisionLog(folder: string, { cluster, system, log }: Surroundings): Listener {
   function keep({ configuration: lost }: Discarded): void {
     const file = path.join(folder, fileOf(lost.lineage.at(0) as Revision))

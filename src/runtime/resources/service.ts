@@ -28,7 +28,7 @@ export function resourceService(
 ): Service {
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
-  // Else the sender of a word would store and schedule first, with the token in its hands, and all others after it.
+  // Otherwise the sender of a message would store and schedule while it holds the token, and all other members only afterwards.
   sendBefore('Announced')
   try {
     system.writePidFile(path.join(folder, 'pid'))

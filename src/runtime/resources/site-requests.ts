@@ -6,7 +6,7 @@ import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import type { RequestsOptions } from './requests.ts'
 
-/** What the ticket member on this machine needs to know of its site, at a cost that does not grow with the resources. */
+/** Reports the state of the site to the ticket member on this machine. The cost does not grow with the number of resources. */
 export function siteRequests({ node, state, members }: RequestsOptions): Handlers {
   return {
     'resources-site': () => {

@@ -19,23 +19,23 @@ export interface ResourceStatus {
   readonly promotable?: true
   /** Nodes on which it runs, or may still run. */
   readonly on: readonly string[]
-  /** Those of them on which it is promoted. */
+  /** The nodes in `on` on which it is promoted. */
   readonly promoted?: readonly string[]
-  /** Those of them on which it has failed and is not recovered yet. */
+  /** The nodes in `on` on which it has failed and is not recovered yet. */
   readonly failedOn?: readonly string[]
   /** `target-role` is Stopped. */
   readonly disabled?: true
-  /** Also in maintenance. */
+  /** Also set in maintenance. */
   readonly unmanaged?: true
-  /** It, the cluster, or a node on which it runs. */
+  /** The resource, the cluster, or a node on which it runs is in maintenance. */
   readonly maintenance?: true
   /** It is no longer configured. */
   readonly removed?: true
   /** `migration-threshold`, unless that is infinite. */
   readonly threshold?: number
-  /** What moves and bans have left on it or its parents, as `site prefers alpha (cli-prefer-site)`. */
+  /** The constraints that moves and bans have left on it or its parents, such as `site prefers alpha (cli-prefer-site)`. */
   readonly constraints?: readonly string[]
-  /** What is being done to it, as `start on alpha`. */
+  /** Its pending actions, such as `start on alpha`. */
   readonly doing: readonly string[]
   /** A sentence for each node on which it has failed. */
   readonly failures: readonly string[]
@@ -50,7 +50,7 @@ export interface FailedOperation {
   readonly interval: number
   /** 1000000 is INFINITY. A failed probe has 0. */
   readonly count: number
-  /** Of the last failure, in ISO 8601. */
+  /** The time of the last failure, in ISO 8601. */
   readonly at: string | null
   /** As `start timed out`. */
   readonly result: string
@@ -122,7 +122,7 @@ type Traits = Partial<
 
 const knownTraits = new WeakMap<object, { readonly cib: Cib; readonly traits: ReadonlyMap<string, Traits> }>()
 
-/** By primitive, with inherited meta-attributes. The status changes far more often than these do. */
+/** The traits of each primitive, with inherited meta-attributes. They are cached, since the status changes far more often. */
 function traitsIn(cib: Cib): ReadonlyMap<string, Traits> {
   const known = knownTraits.get(cib.resources)
   if (known?.cib.settings === cib.settings && known.cib.resourceDefaults === cib.resourceDefaults) return known.traits
@@ -156,7 +156,7 @@ function traitsOf({ target, managed, maintenance, threshold }: Resource, parents
   }
 }
 
-/** Until a demotion has succeeded. */
+/** A resource counts as promoted until a demotion has succeeded. */
 function isPromoted({ outcomes }: History): boolean {
   const last = outcomes.items.findLast(one => !one.latest && one.interval === 0)
   if (last?.task === 'demote') return last.code !== 0
@@ -181,7 +181,7 @@ function lastFailures(name: string, { peer }: NodeEntry): History['outcomes']['i
 const timeText = (seconds: number | null | undefined): string | null =>
   seconds ? new Date(seconds * 1000).toISOString() : null
 
-/** Only the last failure of a resource has its exit code recorded, and a failed probe may have nothing else. */
+/** Only the last failure of a resource has a recorded exit code. A failed probe may have no fail count. */
 function failedOperations(name: string, entry: NodeEntry): FailedOperation[] {
   const last = lastFailures(name, entry)
   const counted = entry.failures.items.filter(one => one.name === name)
@@ -201,7 +201,7 @@ function failedOperations(name: string, entry: NodeEntry): FailedOperation[] {
   })
 }
 
-/** What failed there last, and what has come of it: `start timed out on beta at …; fail count INFINITY`. */
+/** Describes the last failure on a node, with the fail count: `start timed out on beta at …; fail count INFINITY`. */
 function failureSentence(name: string, entry: NodeEntry): string[] {
   const counted = entry.failures.items.filter(one => one.name === name)
   const last = lastFailures(name, entry)

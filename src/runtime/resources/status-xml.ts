@@ -54,7 +54,7 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
 
 function transientOf(entry: NodeEntry, all: readonly TransientAttribute[], now: number): Values {
   return Object.fromEntries([
-    // Pacemaker has the time of the request there.
+    // In Pacemaker, the value of `shutdown` is the time of the request.
     ...[...merged(entry.transient, nobody)].map(([name, { text }]) => [name, name === 'shutdown' ? now || 1 : text]),
     ...all.filter(one => one.node === entry.name && one.written !== null).map(one => [one.name, one.written]),
     ...entry.failures.items
@@ -69,7 +69,7 @@ function transientOf(entry: NodeEntry, all: readonly TransientAttribute[], now: 
   ])
 }
 
-/** None for a node that nobody has seen. */
+/** Empty for a node that the cluster has never seen. */
 function nodeState(entry: NodeEntry, id: string, transient: Values, digests: Digests): Element[] {
   const { name: uname, peer } = entry
   if (!peer) return []
@@ -86,7 +86,7 @@ function nodeState(entry: NodeEntry, id: string, transient: Values, digests: Dig
   ]
 }
 
-/** Stands where the id of the DC's controller would. */
+/** A placeholder for the UUID of the DC's controller in transition keys. */
 const controller = '00000000-0000-0000-0000-000000000000'
 /** The exit code that is recorded for a pending action. */
 const unknown = 193
@@ -97,7 +97,7 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
     const { task, interval, status, expected, latest } = outcome
     const code = status === pending ? unknown : outcome.code
     const before = history.outcomes.items[at - 1]
-    // A failed action has two entries, by which Pacemaker knows them as one.
+    // A failed action has two entries. Pacemaker recognises them as one action by their equal call ids.
     const call = before?.latest && before.task === task && before.code === code ? at : at + 1
     const key = `${call}:0:${expected}:${controller}`
     const slot = latest
@@ -132,7 +132,7 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
   return element('lrm_resource', { id, class: standard, provider: provider || undefined, type }, operations)
 }
 
-/** The controller records whether parameters have changed, not what they were. No parameters have this digest. */
+/** A digest that matches no parameters. The controller records only whether parameters have changed, not their old values. */
 const outdated = '0'.repeat(32)
 
 function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Digests {

@@ -14,7 +14,7 @@ const node = { self: 1, stack: { name: 'S', machines } } as unknown as Node
 const { cib: read, ...rest } = clusterIn(cib(`${trial('web')}${trial('shop')}`))
 const [alpha, beta] = read.nodes.items as [NodeEntry, NodeEntry]
 
-/** How an operation ended, in an exit code and a status. */
+/** The outcome of an operation, with an exit code and a status. */
 const ending = (own: Own, what: Job, code = 0, status = 0) =>
   ended(own, what, rec({ status, code, at: 60 }) as never, true)
 
@@ -36,7 +36,7 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
 }
 const of = (name: string, ...nodes: readonly NodeEntry[]) => statusOf(nodes).resources.find(one => one.name === name)
 
-test('a node without a controller runs nothing, and says nothing', () => {
+test('a node without a controller has no resource status', () => {
   expect(resourcesStatus({ ...node, stack: { name: 'S', machines: [] } }, [] as unknown as NodeState)).toBeUndefined()
 })
 
@@ -51,7 +51,7 @@ describe('a resource', () => {
     expect(of('web', alpha, present(beta, found))?.on).toEqual(['beta'])
     expect(of('shop', present(alpha, runs), beta)?.on).toEqual([])
   })
-  test('may still run where its stop is under way', () => {
+  test('may still run where its stop is pending', () => {
     const stopping = of('web', present(alpha, begun(runs, job('web', 'stop'))), beta)
     expect(stopping).toMatchObject({ on: ['alpha'], doing: ['stop on alpha'] })
     expect(of('web', present(alpha, ending(runs, job('web', 'stop'))), beta)).toMatchObject({ on: [], doing: [] })
@@ -61,7 +61,7 @@ describe('a resource', () => {
     expect(of('old', present(alpha, old), beta)?.on).toEqual(['alpha'])
     expect(of('old', present(alpha, ending(old, job('old', 'stop'))), beta)).toBeUndefined()
   })
-  test('says what failed, where, when, and what has come of it', () => {
+  test('reports the failed operation with its node, time and fail count', () => {
     const failures = (own: Own) => of('web', present(alpha, own), beta)?.failures
     const time = 'at 1970-01-01T00:01:00.000Z'
     expect(failures(ending(untouched, job('web', 'start'), 1, 2))).toEqual([
@@ -86,7 +86,7 @@ describe('a resource', () => {
   })
 })
 
-test('nodes are online, leaving, in standby, offline, or nobody knows what they do', () => {
+test('nodes are online, leaving, in standby, offline or unclean', () => {
   const own = (name: string) => {
     const value = { text: 'true', truth: true, score: null, ms: null, number: null, thousandths: null }
     const block = rec({ rule: rec({ kind: 'Known', holds: true }), values: mapOf<string, Value>([[name, rec(value)]]) })
@@ -98,16 +98,16 @@ test('nodes are online, leaving, in standby, offline, or nobody knows what they 
   expect(is(present(alpha, own('shutdown')))).toBe('leaving')
   expect(is(absent(present(alpha, untouched)))).toBe('unclean')
   expect(is(down(alpha))).toBe('offline')
-  // Nobody has seen it: it may run anything.
+  // An unseen node may be running any resource.
   expect(is(alpha)).toBe('unclean')
 })
 
-test('nodes that have not spoken are named', () => {
+test('nodes that have not reported their state are listed', () => {
   expect(statusOf([alpha, beta], {}, { phase: 'Waiting' }).waitsFor).toEqual(['beta'])
   expect(statusOf([alpha, beta]).waitsFor).toEqual([])
 })
 
-test('a cluster is at work until nothing is left to be done', () => {
+test('a cluster is settled only when no transition is running or due', () => {
   const settled = (state: object) => statusOf([alpha, beta], {}, state).settled
   expect(settled({})).toBe(true)
   for (const one of [{ phase: 'Waiting' }, { stale: true }, { waits: true }, { steps: mapOf([[0, rec({})]]) }])
@@ -125,7 +125,7 @@ test('a cluster is at work until nothing is left to be done', () => {
   })
 })
 
-test('whoever wonders why nothing happens is told', () => {
+test('the notes explain why the cluster does nothing', () => {
   const here = (entry: NodeEntry) => present(entry, untouched)
   const notes = (text: string, first = here) => {
     const { cib: read } = clusterIn(text)

@@ -30,14 +30,14 @@ import { watchdogNotes } from './watchdog/notes.ts'
 
 export type { FailedOperation, ResourceStatus } from './status-resources.ts'
 
-/** What runs where, for `muster resources`: as far as this node knows. */
+/** This node's view of the nodes and resources, for `muster resources`. */
 export interface ResourcesStatus {
-  /** Of the partition of the node that is asked. */
+  /** Whether the partition of this node has quorum. */
   readonly quorate: boolean
-  /** Whether a ring has agreed on its CIB, and nothing is left to be done. */
+  /** Whether the ring has agreed on its CIB, and no transition is running or due. */
   readonly settled: boolean
   readonly ring: string
-  /** Nodes that have not said yet what they bring to this ring: they are starting, or run without a CIB. */
+  /** Members that have not sent their state report on this ring yet: they are starting, or run without a CIB. */
   readonly waitsFor: readonly string[]
   /** The version of the CIB. */
   readonly epoch: number
@@ -47,7 +47,7 @@ export interface ResourcesStatus {
   readonly nodes: readonly NodeStatus[]
   readonly resources: readonly ResourceStatus[]
   readonly tickets: Readonly<Record<string, 'granted' | 'standby'>>
-  /** Why less is done than one may expect, and what to do about it. */
+  /** Explanations of why the cluster does less than expected, with remedies. */
   readonly notes: readonly string[]
 }
 
@@ -56,7 +56,7 @@ export interface NodeStatus {
   /** `pending`: it is on the ring or is a satellite, and has not reported its resources yet. */
   readonly is: 'online' | 'standby' | 'maintenance' | 'leaving' | 'offline' | 'unclean' | 'pending'
   readonly satellite?: true
-  /** Permanent and transient ones, as the scheduler sees them. Secrets are masked. */
+  /** The permanent and transient attributes, as the scheduler sees them. Secrets are masked. */
   readonly attributes: Readonly<Record<string, string>>
 }
 
@@ -144,7 +144,7 @@ export function shownAttributes(
   }
 }
 
-/** Every node says so, since the one that was to end the restart may have died. */
+/** Every node reports these, since the node that was to complete the restart may have died. */
 function restartNotes(cluster: Cluster): readonly string[] {
   const root = configurationOf(cluster)?.document.root
   return (root ? heldByRestart(root) : []).map(
@@ -157,7 +157,7 @@ function fencingFailure({ name, action }: Request): string {
   return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: --confirm-fenced ${shellWord(name)}`
 }
 
-/** `young`: the cluster has just started, and waits for all its nodes. */
+/** `startingUp` means that the cluster has just started, and is waiting for all its nodes. */
 function notesOn(cib: Cib, hosts: readonly Host[], young: boolean): string[] {
   const { fencing, devices, maintenance, stopAll } = optionsOf(cib)
   const unseen = cib.nodes.items.filter(one => !one.peer?.online && !isSatellite(one)).map(one => one.name)
@@ -175,7 +175,7 @@ function notesOn(cib: Cib, hosts: readonly Host[], young: boolean): string[] {
   ]
 }
 
-/** As the policy engine sees it. */
+/** The state of a node as the scheduler sees it. */
 function stateOf({ online, unclean, shutdown, standby, maintenance }: Host): NodeStatus['is'] {
   if (unclean) return 'unclean'
   if (!online) return 'offline'

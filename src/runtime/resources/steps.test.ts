@@ -5,7 +5,7 @@ import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
 import { job } from './testing/cib.ts'
 
-test('what may migrate live is not started again', () => {
+test('a resource that may migrate live is not started again', () => {
   const { input } = decided({
     resources: dummy(
       'machine',

@@ -5,10 +5,10 @@ import type { Clock } from '../host/clock.ts'
 import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
 
-/** What the parts that work for the controller of a node have in common. */
+/** The dependencies that all parts of a node's resource manager share. */
 export interface Surroundings {
   readonly cluster: () => Cluster
-  /** This node's place in the CIB. */
+  /** The index of this node among the nodes of the CIB. */
   readonly here: () => number
   readonly system: System & AgentSystem
   readonly executor: Executor
@@ -16,5 +16,5 @@ export interface Surroundings {
   readonly log: (event: string, text: string) => void
 }
 
-/** The time as controllers have it. */
+/** The wall-clock time in seconds since 1970, the unit that the controller uses. */
 export const seconds = (clock: Clock): number => Math.floor(clock.wall() / 1000)

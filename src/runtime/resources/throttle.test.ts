@@ -6,7 +6,7 @@ import { createThrottle } from './throttle.ts'
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())
 
-/** Two cores, in simulated time. Every action takes so long. */
+/** Two cores, in simulated time. Every action takes the given time. */
 function stage(ms = 600_000) {
   const running = new Set<string>()
   const counts = { most: 0, done: 0 }

@@ -4,17 +4,17 @@ import type { Executor } from './agents/run.ts'
 import { cancelled, endsMonitors } from './agents/turns.ts'
 
 /**
- * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not hold up others. So
- * each lane has two slots for each core, and an action gives up its slot when it ends or after so many milliseconds.
+ * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
+ * has two slots for each core, and an action releases its slot when it ends or after the lane's time below, in milliseconds.
  */
 const lanes = { start: 2_000, probe: 500, stop: 100, monitor: 50 } as const
 
 export interface Throttle {
   /** `delay` is the operation's `start-delay`, in milliseconds. */
   readonly run: (operation: Operation, delay: number) => Promise<Ended>
-  /** An urgent action of this resource is due: nothing that it waits for waits for a slot any longer. */
+  /** Starts the waiting non-recurring actions of a resource at once, because an urgent action is queued behind them. */
   readonly hurry: (resource: string) => void
-  /** Drops what has not begun. */
+  /** Drops the actions that have not started. */
   readonly close: () => void
 }
 

@@ -11,7 +11,7 @@ import { parametersOf } from './operations.ts'
 /** The actions in the metadata of a fence agent; `undefined` if it gave no answer. */
 export type ActionsOf = (type: string) => Promise<readonly string[] | undefined>
 
-/** What the fencer on host `here` needs to know about one target. Rejects with `Intractable`. */
+/** The fencing levels and devices for one target, as the fencer on host `here` needs them. May reject with `Intractable`. */
 export async function topologyOf(
   cluster: Cluster,
   here: number,

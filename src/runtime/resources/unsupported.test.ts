@@ -73,7 +73,7 @@ test.each(
   }),
 )('%s is accepted', (_, text) => expect(verdict(text)).toBe('accepted'))
 
-test('an agent that is not known by name goes by the tools in its code', () => {
+test('an unknown agent is checked by the tools that its code calls', () => {
   const { folder, script } = bench()
   script('resource.d/own/Scoring', '/usr/sbin/crm_master -v 5')
   script('resource.d/own/Plain', '# no crm_ticket here\ncrm_master -v 5')
@@ -93,7 +93,7 @@ test('a replacement names every feature with its line and column', () => {
   })
 })
 
-test('of a stored CIB, what is unsafe can only be monitored and stopped, and the rest runs', async () => {
+test('unsafe resources of a stored CIB are only monitored and stopped, and the others run', async () => {
   const resources = `<bundle id="b"/>${promotable(agent('ocf:linbit:drbd'))}<group id="g">${trial('after')}</group>${trial('web')}`
   const text = cib(resources).replace(
     '<constraints/>',

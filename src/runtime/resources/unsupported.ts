@@ -5,9 +5,9 @@ import { codes, type Ended, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { configurationOf } from './configuration.ts'
 
-// An earlier release may have stored a CIB that is refused today. A node still has to open it, to stop what runs and take another.
+// An earlier release may have stored a CIB that is refused today. A node must still load it, to stop resources and accept a new CIB.
 
-/** For the status. */
+/** The notes for the status, which cover only unsafe limitations. */
 export function unsupportedNotes(cluster: Cluster): readonly string[] {
   return (configurationOf(cluster)?.limitations ?? []).filter(one => one.unsafe).map(noteOf)
 }
@@ -19,14 +19,14 @@ function noteOf({ at, message, blocks }: Limitation): string {
   )
 }
 
-/** For the log: harmless differences, too. */
+/** The notes for the log, which also cover harmless limitations. */
 export function limitationNotes(cluster: Cluster): readonly string[] {
   return (configurationOf(cluster)?.limitations ?? []).map(one =>
     one.unsafe ? noteOf(one) : printable(`warning: current-cib.xml:${one.at.line}:${one.at.column}: ${one.message}`),
   )
 }
 
-/** Why a resource must not start, be promoted or fence, if it is affected. */
+/** Why a resource must not start, be promoted or fence, if an unsupported feature blocks it or one of its parents. */
 export function refusalOf(cluster: Cluster, name: string): string | undefined {
   const { resources = [], limitations = [] } = configurationOf(cluster) ?? {}
   if (limitations.length === 0) return undefined
@@ -42,7 +42,7 @@ export function refused(reason: string): Promise<Ended> {
   return Promise.resolve({ status: statuses.done, code: codes.notConfigured, reason })
 }
 
-/** An affected resource fails as "not configured". It is still monitored and stopped. */
+/** Wraps an executor so that a blocked resource fails as "not configured". It is still monitored and stopped. */
 export function guarded(executor: Executor, cluster: () => Cluster): Executor {
   function refusal(instance: string): Promise<Ended> | undefined {
     const reason = refusalOf(cluster(), instance.replace(/:\d+$/, ''))

@@ -21,7 +21,7 @@ test.each([
   [job('web', 'monitor', watch), { status: 1, code: 1, reason: 'monitor was cancelled' }, undefined],
 ])('%j that ended so (%j) is logged so: %s', (one, how, text) => expect(endedText(one, how)).toBe(text))
 
-test('a node is fenced since it is unseen, or since something could not be stopped there', () => {
+test('a node is fenced because it is unseen, or because a stop failed there', () => {
   const [alpha] = clusterIn(cib(trial('web'))).cib.nodes.items as [NodeEntry]
   expect(fencingCause(alpha)).toBe('it is unseen (startup fencing)')
   const failed = ended(untouched, job('web', 'stop'), rec({ status: 0, code: 1, at: 0 }) as never, true)

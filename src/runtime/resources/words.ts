@@ -2,7 +2,7 @@ import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
 import { codes, type Ended, statuses, undegraded } from './agents/operation.ts'
 
-/** What a node logs of an action that has ended; nothing where a monitor found what it should, or gave way to a stop. */
+/** The log line for a finished action. Undefined for a recurring monitor that had the expected result or was cancelled. */
 export function endedText(job: Job, { status, code: exit, reason }: Ended): string | undefined {
   const { name, task, interval, expected } = job
   const code = undegraded(exit)
@@ -43,7 +43,7 @@ export function failureText({ task, status, code }: Pick<Outcome, 'task' | 'stat
   return task === 'monitor' && code === 7 ? 'monitor found it stopped' : `${task} failed with ${code}`
 }
 
-/** Why a node is to be fenced, as far as its own entry in the CIB tells. */
+/** Why a node is to be fenced, as far as its own entry in the CIB shows. */
 export function fencingCause({ peer }: NodeEntry): string {
   if (!peer) return 'it is unseen (startup fencing)'
   if (peer.online <= 0) return peer.expected === 'down' ? 'it left resources active' : 'it left the cluster uncleanly'

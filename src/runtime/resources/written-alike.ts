@@ -2,13 +2,13 @@ import type { Cluster } from '../../../gen/cluster.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { configurationOf } from './configuration.ts'
 
-/** Resources that have the same parameters in both CIBs by their XML alone: it is equal, up to their top, and has no rule or reference. */
+/** The resources whose parameters are evidently unchanged: their XML and their parents' is equal, and has no rule or reference. */
 export function writtenAlike(before: Cluster, after: Cluster): ReadonlySet<string> {
   const [old = [], now = []] = [before, after].map(one => configurationOf(one)?.resources)
   const byName = new Map(old.map(one => [one.entry.name, one]))
   const alike = new Set<string>()
   if (byName.size < old.length || new Set(now.map(one => one.entry.name)).size < now.length) return alike
-  // Members stand behind their parents.
+  // Parents precede their members in this list.
   for (const { element, entry } of now) {
     const was = byName.get(entry.name)
     if (was?.entry.sort !== entry.sort) continue

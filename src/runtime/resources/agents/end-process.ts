@@ -6,15 +6,15 @@ import type { Written } from './pid-file.ts'
 const longest = 60_000
 
 /**
- * Ends a process and all that descends from it, and resolves when nothing of that is left. All are stopped before the
- * first is killed: none can start something new in the meantime, or finish what it was about to do.
+ * Kills a process and its descendants, and resolves when all have exited. All get SIGSTOP before the first gets SIGKILL, so that none can
+ * fork or complete an action in the meantime.
  */
 export async function endProcess({ pid, started }: Written): Promise<void> {
   const before = lifeOf(pid)
   if (before.kind === 'hidden') throw new Error(`cannot read the start time of process ${pid} to identify it`)
   if (!isSame(pid, started)) return
   stop(pid)
-  // Only a stopped process is certain to keep its number.
+  // Check again: only a stopped process cannot exit and have its pid reused.
   if (!isSame(pid, started)) {
     send(pid, 'SIGCONT')
     return
@@ -28,7 +28,7 @@ export async function endProcess({ pid, started }: Written): Promise<void> {
   }
 }
 
-/** One that may not be stopped may not be killed either, which is an error then. */
+/** Errors are ignored: without permission for SIGSTOP, the later SIGKILL fails too and is reported. */
 function stop(pid: number): void {
   try {
     process.kill(pid, 'SIGSTOP')
@@ -40,7 +40,7 @@ function isSame(pid: number, since: string): boolean {
   return life.kind === 'hidden' || (life.kind === 'there' && life.since === since)
 }
 
-/** The process and its descendants, with when each began; this one may be among them, and goes on. */
+/** Stops a process and its descendants, except for the calling process. Returns their start times by pid. */
 function stopAll(root: number): Map<number, string> {
   const all = new Map<number, string>()
   let found = [root]
@@ -57,7 +57,7 @@ function stopAll(root: number): Map<number, string> {
   return all
 }
 
-/** Every process with its parent. */
+/** Lists every process as a pair of its pid and its parent's pid. */
 function children(): [number, number][] {
   try {
     return readdirSync('/proc')

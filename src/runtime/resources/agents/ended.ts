@@ -1,7 +1,6 @@
 import { codes, type Ended, statuses } from './operation.ts'
 import type { Outcome } from './program.ts'
 
-/** Actions whose output is what they are for. */
 const telling = ['meta-data', 'validate-all', 'list']
 const longestReason = 1_000
 
@@ -13,7 +12,7 @@ export function unimplemented(standard: string, task: string): Ended {
   return { status: statuses.error, code: codes.unimplemented, reason: `${standard} resources have no action ${task}` }
 }
 
-/** How a program ended, as how its action did. `mapped` takes an exit code to one of OCF. */
+/** Converts the outcome of an agent's process to the result of its action. `mapped` translates an exit code to an OCF code. */
 export function endedOf(outcome: Outcome, task: string, timeout: number, mapped: (code: number) => number): Ended {
   const { generic } = codes
   switch (outcome.kind) {
@@ -42,14 +41,14 @@ export function endedOf(outcome: Outcome, task: string, timeout: number, mapped:
   }
 }
 
-/** The last that an agent marked as its reason; of one that marks none and failed, its last line. */
+/** The last `ocf-exit-reason:` that the agent printed. For a failed agent without one, the last line of its standard error. */
 function reasonIn(errors: string, code: number): string | undefined {
   const at = errors.lastIndexOf(reasonPrefix)
   const line = at >= 0 ? errors.slice(at + reasonPrefix.length).split('\n', 1)[0] : lastLine(errors, code)
   return printable(line?.trim().slice(0, longestReason) ?? '') || undefined
 }
 
-/** What an agent prints must not drive the terminal of whoever reads the log, or pass for another line. */
+/** Escapes control characters, so that an agent's output can neither control a terminal nor forge a log line. */
 export function printable(line: string): string {
   return line.replaceAll('\t', ' ').replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, control => {
     const hex = control.charCodeAt(0).toString(16)

@@ -13,7 +13,7 @@ export interface FenceAgent {
   readonly env: Readonly<Record<string, string>>
 }
 
-/** Among all system programs only fence agents: `stonith:reboot` is none. */
+/** Accepts only names that begin with `fence_`, since the folders also hold system programs: `stonith:reboot` must not run. */
 export function findFenceAgent(type: string, places: Places): FenceAgent | { readonly why: string } {
   const env = { PATH: places.path, LC_ALL: 'C' }
   const found = places.find(places.fenceFolders, type)
@@ -28,7 +28,7 @@ export function findFenceAgent(type: string, places: Places): FenceAgent | { rea
 export interface FenceAction {
   readonly action: string
   readonly parameters: ReadonlyMap<string, string>
-  /** Milliseconds for all tries together; `pcmk_…_timeout` goes before it. */
+  /** Milliseconds for all attempts together. The device's `pcmk_…_timeout` overrides it. */
   readonly timeout: number
   readonly target?: Target
   /** The agent's argument that names the target. */
@@ -38,7 +38,7 @@ export interface FenceAction {
 const usualTries = 2
 const betweenTries = 1_000
 
-/** Runs a fence agent, and again after a failure while a third of the time is left. */
+/** Runs a fence agent. After a failure it retries, up to `pcmk_…_retries` attempts, while over 30% of the timeout is left. */
 export async function runFenceAgent(agent: FenceAgent, asked: FenceAction, leash: Leash): Promise<Ended> {
   const { action, parameters, target, argument } = asked
   const timeout = readMs(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? asked.timeout

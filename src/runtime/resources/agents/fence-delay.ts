@@ -3,8 +3,8 @@ import { valueFor } from './fence-input.ts'
 import type { Fencing } from './operation.ts'
 
 /**
- * How long to wait before a node is fenced: `pcmk_delay_base`, which may differ from node to node, and something random
- * up to `pcmk_delay_max`. So two nodes that fence each other do not both succeed.
+ * The delay before a node is fenced: `pcmk_delay_base`, which may differ by target, extended at random up to `pcmk_delay_max`. It keeps
+ * two nodes from fencing each other at the same time.
  */
 export function delayBefore({ device, action, target }: Fencing, random: () => number): number {
   if (action === 'on') return 0

@@ -6,7 +6,7 @@ import { type Bench, bench, operation } from './testing/operations.ts'
 const actions = ['off', 'monitor']
 const metadata = `<actions>${actions.map(name => `<action name="${name}"/>`).join('')}</actions>`
 
-/** A fence agent that writes down what it reads, describes itself, and does what it is told after that. */
+/** A fence agent that prints metadata, or else records its input and runs the given shell code. */
 function device({ folder, script }: Bench, then = 'exit 0'): Fencing['device'] {
   script(
     'sbin/fence_test',
@@ -20,14 +20,14 @@ function device({ folder, script }: Bench, then = 'exit 0'): Fencing['device'] {
 const target = { name: 'beta', id: 2 }
 const stonith = { resource: 'fence', standard: 'stonith', provider: '', type: 'fence_test' }
 
-test('a device that cannot reboot a node turns it off, and names the target as it wants', async () => {
+test('a device that cannot reboot a node turns it off, and gets the target in the argument that it declares', async () => {
   const all = bench()
   const ended = await all.executor.fence({ device: device(all), action: 'reboot', target, timeout: 10_000 })
   expect(ended).toEqual({ status: 0, code: 0 })
   expect(readFileSync(`${all.folder}/told`, 'utf8')).toBe('action=off nodename=beta nodeid=2 plug=beta ip=x\n')
 })
 
-test('a device that fails is tried twice, and its last words are the reason', async () => {
+test('a device that fails is tried twice, and its last error line is the reason', async () => {
   const all = bench()
   const failing = device(all, 'echo first; echo Unable to connect >&2; exit 1')
   const ended = await all.executor.fence({ device: failing, action: 'off', target, timeout: 10_000 })

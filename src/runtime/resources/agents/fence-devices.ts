@@ -9,7 +9,7 @@ import type { Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
 
 export interface FenceDevices {
-  /** What a device does as a resource. */
+  /** Runs a resource action, such as start or monitor, of a fence device. */
   readonly run: (operation: Operation, leash: Leash) => Promise<Ended>
   readonly fence: (fencing: Fencing, leash: Leash) => Promise<Ended>
 }
@@ -18,7 +18,7 @@ const done: Ended = { status: statuses.done, code: codes.ok }
 
 export function fenceDevices(places: Places): FenceDevices {
   const known = new Map<string, FenceTraits>()
-  /** Fence agents have no start: a device runs where it was asked to, and answered. */
+  /** Fence agents have no start action. A device counts as started on this node once the monitor run by its start has succeeded. */
   const started = new Set<string>()
 
   async function run(operation: Operation, leash: Leash): Promise<Ended> {
@@ -68,7 +68,7 @@ export function fenceDevices(places: Places): FenceDevices {
   return { run, fence }
 }
 
-/** Agents print a line for each plug: `PLUG`, or `PLUG,ALIAS`, and some its state. */
+/** Succeeds if the `list` action names the target. Agents print a line for each plug: `PLUG` or `PLUG,ALIAS`, some with its state. */
 async function findInList(
   agent: FenceAgent,
   { device: { parameters }, target, timeout }: Fencing,

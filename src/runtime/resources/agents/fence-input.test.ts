@@ -8,7 +8,7 @@ const lines = (told: Readonly<Record<string, string>>, action = 'reboot', usual?
     .split('\n')
     .slice(0, -1)
 
-test('a fence agent is told action, target and its own parameters', () => {
+test('a fence agent receives the action, the target and its own parameters', () => {
   const told = { ip: '10.0.0.1', pcmk_host_list: 'beta', pcmk_reboot_timeout: '60', action: 'off', provides: 'x' }
   expect(lines(told)).toEqual(['action=reboot', 'nodename=beta', 'nodeid=2', 'port=beta', 'ip=10.0.0.1'])
   expect(lines({}, 'off', 'plug')).toEqual(['action=off', 'nodename=beta', 'nodeid=2', 'plug=beta'])

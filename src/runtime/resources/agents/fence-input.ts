@@ -2,12 +2,12 @@ import type { Fencing } from './operation.ts'
 
 export type Target = Fencing['target']
 
-/** Parameters of a device that are for whoever runs the agent. */
+/** Device parameters that configure the fencer, and are not passed to the agent. */
 const ours = /^pcmk_|^action$|^provides$|^stonith-timeout$|^crm_feature_set$|CRM_meta/i
 
 /**
- * What a fence agent reads: `key=value` lines (fence-agents, "FenceAgentAPI"). `usual` is the argument of this agent that
- * names the target, unless `pcmk_host_argument` says otherwise.
+ * Builds the standard input of a fence agent: `key=value` lines (fence-agents, "FenceAgentAPI"). `defaultArgument` is the agent's
+ * argument that names the target, unless `pcmk_host_argument` overrides it.
  */
 export function fenceInput(
   action: string,
@@ -33,12 +33,12 @@ function isDynamic(value: string): boolean {
   return value.toLowerCase() === 'dynamic'
 }
 
-/** `pcmk_host_map`: what the device calls a node, as `alpha:1;beta:2,3`. */
+/** The device's name for a node, according to `pcmk_host_map`, such as `alpha:1;beta:2,3`. */
 export function plugOf(node: string, parameters: ReadonlyMap<string, string>): string {
   return valueFor(node, parameters.get('pcmk_host_map') ?? '') ?? node
 }
 
-/** The value of a name in `name:value;name=value`. A backslash takes the meaning from what follows it. */
+/** Looks up a name in a map of the form `name:value;name=value`. A backslash escapes the next character. */
 export function valueFor(name: string, map: string): string | undefined {
   const found = (map.match(/(?:\\.|[^;\s\\])+/g) ?? [])
     .map(pair => /^((?:\\.|[^:=\\])+)[:=](.+)$/.exec(pair)?.slice(1).map(plain))

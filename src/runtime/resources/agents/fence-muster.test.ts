@@ -19,7 +19,7 @@ afterEach(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** A process that names itself in the pid file, and has a child; resolves with both. */
+/** Starts a process that writes the pid file and has a child. Resolves with both pids. */
 async function node(): Promise<readonly [number, number]> {
   const module = path.join(path.dirname(shippedAgent('stonith', '', 'fence_muster')?.[1] ?? ''), 'pid-file.js')
   const code = `
@@ -52,7 +52,7 @@ async function fence(told: Readonly<Record<string, string>>): Promise<Said> {
   return { code, errors: await errors }
 }
 
-test('fence_muster ends a node with what it is running, and says so when both are gone', async () => {
+test('fence_muster kills a node and its children, and succeeds when all have exited', async () => {
   const all = await node()
   expect(await fence({ action: 'status' })).toEqual({ code: 0, errors: '' })
   const device = { resource: 'fence', type: 'fence_muster', parameters: new Map([['pidfile', pidfile]]) }
@@ -63,14 +63,14 @@ test('fence_muster ends a node with what it is running, and says so when both ar
   expect(after.map(({ code }) => code)).toEqual([2, 0])
 })
 
-test('fence_muster leaves alone a process that only has the number of the one in the file', async () => {
+test('fence_muster leaves alone a process that has merely reused the pid in the file', async () => {
   const [pid] = await node()
   writeFileSync(written, JSON.stringify({ ...JSON.parse(readFileSync(written, 'utf8')), started: 'long ago' }))
   expect((await fence({ action: 'off' })).code).toBe(0)
   expect(lifeOf(pid).kind).toBe('there')
 })
 
-test('fence_muster fails where nobody can say what runs', async () => {
+test('fence_muster fails if it cannot identify the process', async () => {
   const [pid] = await node()
   const sound = JSON.parse(readFileSync(written, 'utf8'))
   const files = { cut: '{"pid":', odd: { ...sound, pid: -1 }, far: { ...sound, where: 'elsewhere' } }

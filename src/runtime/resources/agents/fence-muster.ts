@@ -5,8 +5,8 @@ import { lifeOf } from './lives.ts'
 import { readPidFile } from './pid-file.ts'
 
 /**
- * The fence agent `fence_muster`: ends the process of a trial node on this machine. Run as Pacemaker runs fence agents,
- * with `key=value` lines as its input. Imports little, since it has to start quickly.
+ * The fence agent `fence_muster`, which kills the process of a trial node on this machine. Like any fence agent it reads `key=value`
+ * lines from standard input. It has few imports, since it has to start quickly.
  */
 const metadata = `<?xml version="1.0"?>
 <resource-agent name="fence_muster" shortdesc="Ends the process of a trial node on this machine">
@@ -35,7 +35,7 @@ only when the process is gone. For trials: it cuts no power.</longdesc>
 </resource-agent>
 `
 
-/** Where `muster cluster` has its nodes; below the folder in MUSTER_NODES, as each path that does not begin with /. */
+/** Matches the layout of `muster cluster`. Relative paths are resolved against the folder in MUSTER_NODES. */
 const usual = 'node-%i/pid'
 
 const told = new Map(
@@ -55,7 +55,7 @@ try {
 /** Exit codes of fence agents: 0 done or on, 1 failed, 2 off. */
 async function act(action: string): Promise<number> {
   switch (action) {
-    // Nothing keeps a process from being started again.
+    // There is no power to restore: a killed node can be restarted at any time.
     case 'on':
       return 0
     case 'metadata':

@@ -1,9 +1,9 @@
 import type { FenceAgent } from './fence-agent.ts'
 import { type Leash, runProgram } from './program.ts'
 
-/** What a fence agent says of itself that makes a difference for how it is run. */
+/** The parts of a fence agent's metadata that affect how it is called. */
 export interface FenceTraits {
-  /** Without it, `off` has to do. */
+  /** Whether the agent has the action `reboot`. If not, `off` is used instead. */
   readonly reboot: boolean
   /** The argument that names the target. */
   readonly argument: string
@@ -11,7 +11,7 @@ export interface FenceTraits {
 
 const longest = 5_000
 
-/** Nothing when the agent does not describe itself; it may do its work all the same. */
+/** Returns undefined if the agent prints no usable metadata. Such an agent may still be able to fence. */
 export async function readFenceTraits(agent: FenceAgent, leash: Leash): Promise<FenceTraits | undefined> {
   const asked = { ...agent, input: 'action=metadata\n' }
   const said = await runProgram(asked, { ...leash, until: leash.system.clock.now() + longest })
@@ -22,7 +22,7 @@ export async function readFenceTraits(agent: FenceAgent, leash: Leash): Promise<
   return { reboot: actions.includes('reboot'), argument }
 }
 
-/** By pattern, since the metadata of many agents is not well-formed. */
+/** Uses a regular expression, since the metadata of many agents is not well-formed XML. */
 export function namesIn(metadata: string, element: 'action' | 'parameter'): string[] {
   return [...metadata.matchAll(new RegExp(`<${element}\\s[^<>]*\\bname=["']([^"']*)`, 'g'))].map(
     found => found[1] ?? '',

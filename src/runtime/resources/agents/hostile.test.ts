@@ -3,10 +3,10 @@ import { expect, test } from 'vitest'
 import { lifeOf } from './lives.ts'
 import { agent, bench, operation } from './testing/operations.ts'
 
-/** What an agent wrote into a file of its folder. */
+/** Reads a file that an agent wrote in the test folder. */
 const pidIn = (file: string) => Number(readFileSync(file, 'utf8'))
 
-test('an agent that takes too long is ended with all that it started, whether it likes signals or not', async () => {
+test('an agent that times out is killed with its children, even if it ignores signals', async () => {
   const { executor, folder, script } = bench()
   script(
     agent,
@@ -17,7 +17,7 @@ test('an agent that takes too long is ended with all that it started, whether it
   await expect.poll(() => lifeOf(pidIn(`${folder}/child`)).kind).toBe('gone')
 })
 
-test('a daemon that keeps the output open neither holds up its agent nor is ended with it', async () => {
+test('a daemon that keeps the output open neither delays its agent nor is killed with it', async () => {
   const { executor, folder, script } = bench()
   script(agent, `sleep 60 &\necho $! > ${folder}/daemon\necho ocf-exit-reason:started >&2`)
   expect(await executor.run(operation('start', { timeout: 10_000 }))).toEqual({ status: 0, code: 0, reason: 'started' })
@@ -26,14 +26,14 @@ test('a daemon that keeps the output open neither holds up its agent nor is ende
   process.kill(daemon, 'SIGKILL')
 })
 
-test('an agent that prints for ever is ended when its time is over', async () => {
+test('an agent that prints endlessly is killed at its timeout', async () => {
   const { executor, script } = bench()
   script(agent, 'exec yes')
   const ended = await executor.run(operation('meta-data', { timeout: 200 }))
   expect(ended).toMatchObject({ status: 2, code: 1 })
 })
 
-test('of much output the beginning is kept, and the reason at its very end', async () => {
+test('long output keeps its beginning, and the exit reason at its end', async () => {
   const { executor, script } = bench()
   const much = 'head -c 300000 /dev/zero | tr "\\0"'
   script(agent, `echo begin; ${much} a; ${much} b >&2; echo >&2; echo ocf-exit-reason:at last >&2; exit 1`)
@@ -43,7 +43,7 @@ test('of much output the beginning is kept, and the reason at its very end', asy
   expect(output.length).toBe(64 * 1024)
 })
 
-test('closing ends what runs and cancels what waits', async () => {
+test('closing kills running actions and cancels queued ones', async () => {
   const { executor, folder, script } = bench()
   script(agent, `echo $$ > ${folder}/pid; exec sleep 60`)
   const running = executor.run(operation('start'))

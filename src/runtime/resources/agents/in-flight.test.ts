@@ -23,7 +23,7 @@ test('a probe waits for the start that an earlier incarnation began, and other r
   expect(readdirSync(options.inFlight)).toEqual([])
 })
 
-test('an orphan is killed at its timeout, and another process with its number is not', async () => {
+test('an orphan is killed at its timeout, and another process with its pid is not', async () => {
   const { folder } = bench()
   const child = spawn('sleep', ['60'], { detached: true, stdio: 'ignore' })
   onTestFinished(() => void child.kill())

@@ -12,7 +12,7 @@ import { lifeOf } from './lives.ts'
 export interface InFlight {
   /** The actions that an earlier incarnation has left running. */
   readonly orphans: readonly Orphan[]
-  /** Returns what deletes the record. `timeout` is in milliseconds. */
+  /** Records a running action, and returns a function that deletes the record. `timeout` is in milliseconds. */
   readonly record: (pid: number, resource: string, task: string, timeout: number) => () => void
 }
 
@@ -21,23 +21,23 @@ export interface Orphan {
   readonly task: string
   /** Milliseconds until it times out. */
   readonly left: number
-  /** It may finish, since half a start can leave a daemon that is yet to come up. At its timeout it is killed. */
+  /** Resolves when the process has exited. It may run until its timeout, since an interrupted start can still bring up a daemon. */
   readonly gone: Promise<void>
 }
 
 interface Entry {
   readonly resource: string
   readonly task: string
-  /** Tells the process from a later one with its number. */
+  /** The start time, which distinguishes the process from a later one with the same pid. */
   readonly since: string
-  /** Milliseconds since the machine booted. */
+  /** The deadline, in milliseconds since the machine booted. */
   readonly until: number
 }
 
 const poll = 50
 const sinceBoot = (): number => uptime() * 1000
 
-/** Nothing is synced, since no agent outlives the machine. A full disk keeps no action from running. */
+/** Records are not fsynced, since no agent survives a reboot. An action still runs if its record cannot be written. */
 export function openInFlight(folder: string, log: (text: string) => void): InFlight {
   return {
     orphans: (attempt(() => entriesOf(folder)) ?? []).flatMap(name => orphanOf(path.join(folder, name)) ?? []),

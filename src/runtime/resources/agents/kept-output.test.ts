@@ -3,7 +3,7 @@ import { Readable } from 'node:stream'
 import { expect, test } from 'vitest'
 import { keepOutput, largest } from './kept-output.ts'
 
-test('whoever prints for ever is read slowly', async () => {
+test('an endless stream is read at a limited rate', async () => {
   const began = performance.now()
   const block = Buffer.alloc(largest, 'y')
   let blocks = 0
@@ -21,7 +21,7 @@ test('whoever prints for ever is read slowly', async () => {
   expect(kept.text().length).toBe(largest)
 })
 
-test.each([7, 1000, largest - 1, 3 * largest])('in pieces of %i bytes, the same is kept', async size => {
+test.each([7, 1000, largest - 1, 3 * largest])('chunks of %i bytes give the same captured text', async size => {
   const all = Buffer.from(Array.from({ length: 3 * largest }, (_, i) => 97 + ((i * i) % 23)))
   const pieces = Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.subarray(i * size, (i + 1) * size))
   const kept = (['beginning', 'end'] as const).map(async part => {

@@ -1,17 +1,17 @@
 import type { Readable } from 'node:stream'
 
-/** So much of what a program prints is kept, of each stream. */
+/** The most output that is captured from each stream. */
 export const largest = 64 * 1024
 
 export interface KeptOutput {
   readonly text: () => string
-  /** The program has ended: what is left is read at once. */
+  /** Reads the remaining output without throttling. Called when the program has exited. */
   readonly hurry: () => void
 }
 
 /**
- * Keeps the beginning or the end of a stream. The rest is read and dropped, slowly: a program that prints for ever is
- * held up by its own pipe instead of keeping this process busy, and one that merely prints much still ends.
+ * Captures the beginning or the end of a stream. Excess output is read at a limited rate and dropped: a program that prints endlessly
+ * blocks on its pipe instead of keeping this process busy, and one that merely prints a lot still finishes.
  */
 export function keepOutput(stream: Readable, part: 'beginning' | 'end'): KeptOutput {
   const room = part === 'beginning' ? largest : 2 * largest
@@ -38,7 +38,7 @@ export function keepOutput(stream: Readable, part: 'beginning' | 'end'): KeptOut
     stream.pause()
     setTimeout(() => stream.resume(), 10)
   })
-  // A pipe that breaks has nothing more to say.
+  // A broken pipe is treated as the end of the output.
   stream.on('error', () => {})
 
   return {

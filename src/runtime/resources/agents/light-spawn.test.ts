@@ -16,7 +16,7 @@ console.log(JSON.stringify(await Promise.all(all)))
 clearTimeout(alive)`
 
 test.runIf(process.platform === 'linux')(
-  'a light child has its own session and default signals, and its end is told',
+  'a child of posix_spawn has its own session and default signals, and its exit is reported',
   () => {
     const [said, ends] = execFileSync(process.execPath, ['--input-type=module', '-e', program], {
       encoding: 'utf8',

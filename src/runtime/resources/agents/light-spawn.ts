@@ -4,7 +4,7 @@ import { constants } from 'node:os'
 import { isMainThread } from 'node:worker_threads'
 import { withAgentLimit } from './open-files.ts'
 
-/** What is used of a `ChildProcess`. */
+/** The part of `ChildProcess` that callers use. */
 export interface Child extends Pick<EventEmitter, 'once'> {
   readonly pid?: number | undefined
   readonly exitCode: number | null
@@ -49,8 +49,8 @@ const children = new Set<Spawned>()
 let libc: Libc | null | undefined
 
 /**
- * Starts a program in a session of its own, without input. Node's `spawn` forks, which copies the page tables of the whole heap:
- * milliseconds for each monitor. `posix_spawn` copies nothing. Without a result, for whatever reason, Node's has to do it.
+ * Starts a program in a new session, without standard input. Node's `spawn` forks, which copies the page tables of the whole heap and
+ * costs milliseconds for each monitor; `posix_spawn` does not. On any failure it returns undefined, and the caller uses Node's.
  */
 export function spawnLightly(
   file: string,
@@ -75,7 +75,7 @@ export function spawnLightly(
   return child
 }
 
-/** One signal may stand for several children. */
+/** Polls all children, because several exits may raise only one SIGCHLD. */
 function reap({ waitpid }: Libc): void {
   for (const child of [...children]) {
     if (waitpid(child.pid, result, WNOHANG) !== child.pid) continue

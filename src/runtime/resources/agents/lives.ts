@@ -2,19 +2,19 @@ import { existsSync, readFileSync, readlinkSync } from 'node:fs'
 import { hostname } from 'node:os'
 
 /**
- * Whether a process is there, and since when. `since` is text that no later process of the same number has: the boot of
- * the machine and the tick at which it began, or its date where there is no /proc.
+ * The state of a pid; `hidden` means that the process exists but cannot be inspected. `since` distinguishes it from later processes with
+ * the same pid: it is the boot id and the start time in ticks, or the start date on systems without /proc.
  */
 export type Life = { readonly kind: 'gone' | 'hidden' } | { readonly kind: 'there'; readonly since: string }
 
 export function lifeOf(pid: number): Life {
   if (!exists(pid)) return { kind: 'gone' }
   const life = existsSync('/proc/self/stat') ? fromProc(pid) : fromPs(pid)
-  // It may have ended between the two questions.
+  // The process may have exited between the two checks.
   return life.kind === 'hidden' && !exists(pid) ? { kind: 'gone' } : life
 }
 
-/** Also where /proc hides the processes of other users. */
+/** Works even if /proc hides the processes of other users. */
 function exists(pid: number): boolean {
   try {
     return process.kill(pid, 0)
@@ -23,7 +23,7 @@ function exists(pid: number): boolean {
   }
 }
 
-/** proc(5), "/proc/pid/stat". A dead process that its parent has not yet asked after holds nothing any more. */
+/** See proc(5), "/proc/pid/stat". A zombie without remaining threads holds no resources, so it counts as gone. */
 function fromProc(pid: number): Life {
   const stat = content(`/proc/${pid}/stat`)
   // The name of the program is in parentheses, and may have some itself.
@@ -35,7 +35,7 @@ function fromProc(pid: number): Life {
 }
 
 function fromPs(pid: number): Life {
-  // Loaded only here: it is a good part of the time that a small agent takes to start.
+  // Loaded lazily, since this module accounts for much of the start-up time of a small agent.
   const { spawnSync } = process.getBuiltinModule('node:child_process')
   const env = { PATH: '/usr/bin:/bin', LC_ALL: 'C', TZ: 'UTC' }
   const said = spawnSync('ps', ['-o', 'state=', '-o', 'lstart=', '-p', String(pid)], { env, encoding: 'utf8' }).stdout
@@ -44,7 +44,7 @@ function fromPs(pid: number): Life {
   return state.startsWith('Z') ? { kind: 'gone' } : { kind: 'there', since: date.join(' ') }
 }
 
-/** Where a process number means the same process: this machine, or this container of it. */
+/** Identifies the scope in which pids are unique: the host name and, on Linux, the pid namespace. */
 export function whereabouts(): string {
   try {
     return `${hostname()} ${readlinkSync('/proc/self/ns/pid')}`
@@ -53,13 +53,13 @@ export function whereabouts(): string {
   }
 }
 
-/** The running process, as one word that `isOver` understands. */
+/** The pid and start time of this process, as a string for `hasExited`. */
 export function thisLife(): string {
   const life = lifeOf(process.pid)
   return `${process.pid} ${life.kind === 'there' ? life.since : ''}`
 }
 
-/** Whether the process of `thisLife` has ended. */
+/** Whether the process that `ownIdentity` described has exited. */
 export function isOver(told: string): boolean {
   const [pid = '', ...since] = told.split(' ')
   const life = lifeOf(Number(pid))

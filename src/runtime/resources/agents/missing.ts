@@ -6,7 +6,7 @@ import { shippedAgent } from './shipped.ts'
 
 export type Agent = Pick<Operation, 'standard' | 'provider' | 'type'>
 
-/** Why an OCF, LSB or fence agent cannot run here, with its path. Only systemd knows which units there are. */
+/** Explains why an OCF, LSB or fence agent cannot run on this node. Systemd units are not checked. */
 export function whyMissing({ standard, provider, type }: Agent, places: Places): string | undefined {
   if (shippedAgent(standard, provider, type)) return undefined
   const why = (found: object): string | undefined => ('why' in found ? String(found.why) : undefined)

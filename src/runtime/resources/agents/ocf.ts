@@ -7,7 +7,7 @@ import type { Found, Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
 import { mainProgram, shippedAgent } from './shipped.ts'
 
-/** Where agents find the functions that they share, unless their own root has some. */
+/** The OCF_ROOT from which agents load their shell library, unless their own root has `lib/heartbeat`. */
 const usualRoot = '/usr/lib/ocf'
 
 export function findOcf(provider: string, type: string, places: Places): Found {
@@ -15,7 +15,7 @@ export function findOcf(provider: string, type: string, places: Places): Found {
   return places.find(roots, provider, type)
 }
 
-/** Runs `resource.d/PROVIDER/TYPE TASK`. All else that an agent has to know is in its environment. */
+/** Runs `resource.d/PROVIDER/TYPE TASK`. All other input is passed in environment variables. */
 export async function runOcf(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
   const { provider, type, task, timeout } = operation
   const found = findOcf(provider, type, places)
@@ -38,7 +38,7 @@ export async function runOcf(operation: Operation, places: Places, leash: Leash)
   return endedOf(await runProgram({ file, args: [...args, task], env }, leash), task, timeout, ocfCode)
 }
 
-/** Everything that an agent is told, on every call: it remembers nothing. */
+/** The environment of an OCF agent. Agents are stateless, so every call gets all parameters. */
 export function ocfEnvironment(operation: Operation, searched: string, root: string): Record<string, string> {
   const { resource, provider, type, interval, timeout, parameters, meta } = operation
   const told: Record<string, string> = { PATH: searched, LC_ALL: 'C' }
@@ -60,7 +60,7 @@ export function ocfEnvironment(operation: Operation, searched: string, root: str
   }
 }
 
-/** What the standard does not know is an error. */
+/** Maps exit codes that OCF does not define to the generic error. */
 function ocfCode(code: number): number {
   return undegraded(code) <= 9 ? code : codes.generic
 }

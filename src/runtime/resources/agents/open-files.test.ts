@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { clusterAccount } from '../../../os/accounts.ts'
 import { built } from '../../../testing/muster.ts'
 
-/** What a shell prints as an agent, without and with input, of a node that starts with a soft limit of 2,000 open files. */
+/** The output of a shell agent, without and with input, under a node that starts with a soft limit of 2,000 open files. */
 function printed(script: string, env: NodeJS.ProcessEnv = {}, more = ''): readonly string[] {
   const program = `
 import { realAgents as system } from ${JSON.stringify(built('src/runtime/resources/agents/system.js'))}

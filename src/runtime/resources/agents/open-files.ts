@@ -28,13 +28,13 @@ export function withAgentLimit<T>(spawn: () => T): T {
   }
 }
 
-/** For a child of Node's `spawn`, which opens descriptors. It has the node's limit for its first moments. */
+/** For a child of Node's `spawn`, which opens descriptors and so cannot use `withAgentLimit`. It briefly has the node's limit. */
 export function applyAgentLimit(pid: number): void {
   if (limits === undefined) limits = load()
   limits?.prlimit(pid, RLIMIT_NOFILE, limits.agents, null)
 }
 
-/** Nothing without 64-bit Linux and the optional package koffi. */
+/** Returns null without 64-bit Linux or the optional package koffi. */
 function load(): Limits | null {
   if (process.platform !== 'linux' || !['x64', 'arm64', 'ppc64', 's390x'].includes(process.arch)) return null
   try {

@@ -4,12 +4,12 @@ export interface Operation {
   readonly resource: string
   /** ocf, systemd, lsb, service or stonith. */
   readonly standard: string
-  /** Empty where there is none. */
+  /** Empty for standards without providers. */
   readonly provider: string
   readonly type: string
   /** start, stop, monitor, promote, demote, notify, migrate_to, migrate_from, reload-agent, meta-data, validate-all. */
   readonly task: string
-  /** Milliseconds; 0 for what runs once. */
+  /** Milliseconds; 0 for a non-recurring action. */
   readonly interval: number
   /** Milliseconds. */
   readonly timeout: number
@@ -18,35 +18,35 @@ export interface Operation {
   readonly meta: ReadonlyMap<string, string>
 }
 
-/** One node to be fenced, or let in again, through one device. */
+/** A request to fence or unfence one node with one device. */
 export interface Fencing {
   readonly device: Pick<Operation, 'resource' | 'type' | 'parameters'>
-  /** `list` and `status` only ask, and succeed if the device knows the target. */
+  /** `list` and `status` are queries, which succeed if the device knows the target. */
   readonly action: 'reboot' | 'off' | 'on' | 'list' | 'status'
   readonly target: { readonly name: string; readonly id: number }
-  /** Milliseconds; `pcmk_reboot_timeout` and the like of the device go before it. */
+  /** Milliseconds. The device's `pcmk_ACTION_timeout` overrides it. */
   readonly timeout: number
 }
 
-/** How an action ended. */
+/** The result of an action. */
 export interface Ended {
   /** As Pacemaker records it in `op-status`; see `statuses`. */
   readonly status: number
-  /** An exit code of OCF, whatever the standard of the agent. */
+  /** An OCF exit code, even for agents of other standards. */
   readonly code: number
   readonly reason?: string
-  /** What meta-data and validate-all printed. */
+  /** The standard output of meta-data, validate-all and list. */
   readonly output?: string
 }
 
-/** Values of `op-status` in a CIB that an executor gives. */
+/** The execution statuses that an executor reports, with the values of `op-status` in a CIB. */
 export const statuses = {
-  /** The agent ran to its end; its code says how it went. */
+  /** The agent exited normally, and its exit code is the result. */
   done: 0,
-  /** A recurring monitor gave way to a stop, or the executor was closed. */
+  /** A stop or demotion cancelled a recurring monitor, or the executor was closed. */
   cancelled: 1,
   timedOut: 2,
-  /** It could not be run, or something ended it. */
+  /** The agent could not be run, or was killed by a signal. */
   error: 4,
   notInstalled: 7,
 } as const
@@ -71,7 +71,7 @@ export function undegraded(code: number): number {
   return code === codes.degraded ? codes.ok : code === codes.degradedPromoted ? codes.promoted : code
 }
 
-/** Of the result of a monitor. */
+/** Whether a monitor with this result found the resource active. */
 export function foundActive({ status, code }: Ended): boolean {
   return status === statuses.done && (undegraded(code) === codes.ok || undegraded(code) === codes.promoted)
 }

@@ -1,6 +1,6 @@
 import type { Leash } from './program.ts'
 
-/** Waits, unless it is called off: then it is over at once. */
+/** Waits for `ms` milliseconds, or until the action is cancelled. */
 export function pause(ms: number, { signal, system }: Leash): Promise<void> {
   if (signal.aborted) return Promise.resolve()
   return new Promise(resolve => {

@@ -2,17 +2,17 @@ import { closeSync, fsyncSync, readFileSync, renameSync, statSync, writeFileSync
 import { checkTrusted, createFile } from '../../../os/trust.ts'
 import { lifeOf, whereabouts } from './lives.ts'
 
-/** A process, so that nobody takes a later one of the same number for it. */
+/** The content of a pid file. The start time distinguishes the process from a later one with the same pid. */
 export interface Written {
   readonly pid: number
   readonly started: string
-  /** The machine or container where the number counts. */
+  /** The host and pid namespace in which the pid is valid. */
   readonly where: string
 }
 
 const largest = 4096
 
-/** Names the running process in a file, for `fence_muster`. A reader finds the old file or the new one, never a part. */
+/** Atomically writes the pid file of this process, for `fence_muster`. */
 export function writePidFile(file: string): void {
   const life = lifeOf(process.pid)
   if (life.kind !== 'there') throw new Error(`${file}: cannot read the start time of process ${process.pid}`)
@@ -28,7 +28,7 @@ export function writePidFile(file: string): void {
   renameSync(beside, file)
 }
 
-/** Throws where the file is missing, damaged, or of another machine. */
+/** Throws if the file is missing or damaged, or was written on another host or in another pid namespace. */
 export function readPidFile(file: string): Written {
   checkTrusted(file)
   if (statSync(file).size > largest) throw new Error(`${file} is longer than a pid file can be`)

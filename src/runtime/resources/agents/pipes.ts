@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 import { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
 
-/** A real pipe. What Node calls one is a socket, which a child cannot open as `/dev/stderr`. */
+/** A pipe(2). Node's `'pipe'` option creates a socket instead, which a child cannot open as `/dev/stderr`. */
 export interface Pipe {
   readonly reader: Readable
   /** The descriptor for the child. */
@@ -12,7 +12,7 @@ export interface Pipe {
 
 interface Libc {
   readonly pipe2: (ends: Int32Array, flags: number) => number
-  /** In a worker thread, Node's own warns of descriptors that it has not opened. */
+  /** Needed because, in a worker thread, Node's `closeSync` warns about descriptors that Node has not opened. */
   readonly close: (fd: number) => void
 }
 
@@ -20,7 +20,7 @@ const O_CLOEXEC = 0o2000000
 const absent: Libc = { pipe2: () => -1, close: () => undefined }
 let libc: Libc | undefined
 
-/** Nothing without Linux, the optional package koffi, or free descriptors. */
+/** Returns undefined without Linux, the optional package koffi, or free descriptors. */
 export function openPipe(): Pipe | undefined {
   libc ??= load()
   const { pipe2, close } = libc

@@ -1,7 +1,7 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import path from 'node:path'
 
-/** Where agents are looked for. */
+/** The folders in which agents are found, and the paths that are passed to them. */
 export interface Places {
   readonly find: typeof findIn
   /** Each has `resource.d/PROVIDER/TYPE`. */
@@ -14,15 +14,13 @@ export interface Places {
   readonly state?: string | undefined
   /** The folder with Pacemaker's tools for OCF agents. */
   readonly tools?: string | undefined
-  /** What agents and the executor have as PATH. */
+  /** The PATH of every program that the executor runs. */
   readonly path: string
 }
 
 export type Found = { readonly file: string; readonly root: string } | { readonly why: string }
 
-/**
- * The first of the roots that has such a file. No part of a name can lead out of its folder, or be taken for an option.
- */
+/** Finds an executable under the first root that has it. Rejects names that could escape the root or be parsed as options. */
 export function findIn(roots: readonly string[], ...names: readonly string[]): Found {
   const [first = ''] = roots
   const bad = names.find(name => name === '' || /^[-.]|[/\0]|\.\./.test(name))

@@ -13,18 +13,18 @@ import type { Found } from './places.ts'
 export interface Program {
   readonly file: string
   readonly args: readonly string[]
-  /** All of its environment. */
+  /** The complete environment: nothing is inherited. */
   readonly env: Readonly<Record<string, string>>
-  /** What it reads from its standard input; without it there is none. */
+  /** The text on standard input, which is /dev/null by default. */
   readonly input?: string
   /** Without it, the program runs as the node's user. */
   readonly account?: Account | undefined
 }
 
-/** What running agents asks of the operating system, which may be a simulated one. */
+/** The interface to the operating system for running agents. The simulation replaces it. */
 export interface AgentSystem {
   readonly clock: Clock
-  /** From 0 up to 1. */
+  /** Returns a number in [0, 1). */
   readonly random: () => number
   readonly cores: number
   /** For `fence_muster`. */
@@ -36,41 +36,41 @@ export interface AgentSystem {
   readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
-  /** The user for alert agents, if it is another than the node's. */
+  /** The user for alert agents, if it differs from the node's. */
   readonly alertAccount?: () => Account | undefined
   /** Where systemd reads overrides of units that last until the next boot. */
   readonly unitFolder?: string
 }
 
-/** How long a program may run, and what ends it before. */
+/** The deadline, the cancellation signal and the callbacks for the programs that one action runs. */
 export interface Leash {
   readonly system: AgentSystem
-  /** A time of `system.clock.now()`. */
+  /** The deadline, on the scale of `system.clock.now()`. */
   readonly until: number
   readonly signal: AbortSignal
-  /** Told of each program, with a promise that resolves when its process is gone, however late that is. */
+  /** Called for each program with a promise that resolves when its process has exited, even after the deadline. */
   readonly holds: (gone: Promise<void>) => void
-  /** Told what the program said on its standard error, however it ended. */
+  /** Receives the program's standard error, whatever the outcome. */
   readonly hears?: (errors: string) => void
-  /** Called with each process; what it returns is called when that has exited. */
+  /** Called with the pid of each process. The returned function is called when the process has exited. */
   readonly spawned?: (pid: number) => () => void
-  /** For the log, also when the action succeeds. */
+  /** Logs a warning, even if the action succeeds. */
   readonly warn?: (text: string) => void
-  /** Applied to its standard error before any of it is quoted or cut. */
+  /** Masks secrets in the standard error before it is quoted or truncated. */
   readonly conceal?: (errors: string) => string
 }
 
 export type Outcome =
   | { readonly kind: 'exited'; readonly code: number; readonly output: string; readonly errors: string }
-  /** Somebody else ended it. */
+  /** Another process killed it with the signal `by`. */
   | { readonly kind: 'killed'; readonly by: string }
-  /** `stuck`: it was killed, and is still there. */
+  /** `stuck` means that the process still exists after SIGKILL. */
   | { readonly kind: 'timed out' | 'cancelled'; readonly stuck: boolean }
   | { readonly kind: 'not started'; readonly code: string; readonly why: string }
 
-/** After SIGKILL, a process that waits for a disk or a network file system may stay. */
+/** Milliseconds to wait after SIGKILL. A process that is blocked on a disk or a network file system may not exit. */
 const stuckAfter = 5_000
-/** A daemon that an agent has started may keep the agent's output open for as long as it lives. */
+/** How long output is read after an agent has exited. A daemon that the agent started may keep the pipes open indefinitely. */
 const lastWords = 50
 
 export function runProgram(program: Program, leash: Leash): Promise<Outcome> {
@@ -78,8 +78,8 @@ export function runProgram(program: Program, leash: Leash): Promise<Outcome> {
 }
 
 /**
- * Runs a program in a process group of its own. When its time is over, or the leash is pulled, the whole group gets
- * SIGKILL; an agent that ended in time leaves its daemons running.
+ * Runs a program in its own process group. On timeout or cancellation the whole group gets SIGKILL. If an agent exits in time, the
+ * daemons that it started keep running.
  */
 export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
   if (leash.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
@@ -91,7 +91,7 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
   const errors = keepOutput(stderr, 'end')
   const errorText = () => leash.conceal?.(errors.text()) ?? errors.text()
   const closed = Promise.all([stdout, stderr].map(stream => new Promise(done => stream.once('close', done))))
-  // It need not read what it is told.
+  // The program may exit without reading its input.
   stdin?.on('error', () => {}).end(program.input)
 
   return new Promise(resolve => {
@@ -131,7 +131,7 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
       output.hurry()
       errors.hurry()
       const exited = () => finish({ kind: 'exited', code, output: output.text(), errors: errorText() })
-      // Between a timer and what is immediate, everything that is in the pipes is read.
+      // The event loop polls the pipes between a timer and `setImmediate`, so buffered output is still read.
       const open = setTimeout(() => setImmediate(exited), lastWords)
       void closed.then(() => {
         clearTimeout(open)
@@ -165,11 +165,11 @@ function launch({ file, args, env, input, account }: Program): Launched | Outcom
     if (child.pid !== undefined) applyAgentLimit(child.pid)
     const [stdout, stderr] = [out?.reader ?? child.stdout, err?.reader ?? child.stderr]
     if (stdout && stderr) return { child, stdin: child.stdin, stdout, stderr }
-    // No file descriptors are left, not even for its output; it says so once more as an event.
+    // No file descriptors were left for the output pipes. Node also reports that as an `error` event.
     child.on('error', () => {})
     return { kind: 'not started', code: 'EMFILE', why: `spawn ${file} EMFILE` }
   } catch (error) {
-    // A zero byte in a parameter, for one.
+    // For example, a parameter contains a NUL byte.
     return notStarted(error as NodeJS.ErrnoException)
   } finally {
     // Without a child, the readers see the end at once and close.
@@ -182,12 +182,12 @@ function notStarted(error: NodeJS.ErrnoException): Outcome {
   return { kind: 'not started', code: error.code ?? '', why: error.message }
 }
 
-/** The group has the number of its first process, which nobody else gets before that one's exit is known here. */
+/** The group id is the pid of the child, which cannot be reused until this process has reaped the child. */
 function killGroup(child: Child): void {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return
   try {
     process.kill(-child.pid, 'SIGKILL')
   } catch {
-    // It has just ended, or belongs to another user now: then it is reported as stuck.
+    // The group has just exited, or now belongs to another user. In the second case it is reported as stuck.
   }
 }

@@ -36,7 +36,7 @@ describe.skipIf(!installed)('ocf:heartbeat:Dummy (package resource-agents)', () 
 })
 
 describe('an agent', () => {
-  test('is told everything by its environment', async () => {
+  test('receives all its input in its environment', async () => {
     const { executor, folder, script } = bench()
     script(agent, `env | sort > ${folder}/env; echo "$@" > ${folder}/arguments`)
     const parameters = new Map([
@@ -85,13 +85,13 @@ describe('an agent', () => {
     expect(await executor.run(operation('monitor'))).toEqual({ status: 0, code })
   })
 
-  test('gives the last of its reasons', async () => {
+  test('reports the last of its exit reasons', async () => {
     const { executor, script } = bench()
     script(agent, 'echo ocf-exit-reason:first >&2; echo ocf-exit-reason:second >&2; echo more >&2; exit 6')
     expect(await executor.run(operation('start'))).toEqual({ status: 0, code: 6, reason: 'second' })
   })
 
-  test('that something else kills is an error', async () => {
+  test('that another process kills has an error status', async () => {
     const { executor, script } = bench()
     script(agent, 'kill -TERM $$')
     expect(await executor.run(operation('start'))).toMatchObject({ status: 4, code: 1 })
@@ -119,7 +119,7 @@ describe('an agent', () => {
     expect(existsSync(`${folder}/was-run`)).toBe(false)
   })
 
-  test('of a parameter that no environment can hold could not be run', async () => {
+  test('is not run if a parameter cannot be put in the environment', async () => {
     const { executor, script } = bench()
     script(agent, 'exit 0')
     const parameters = new Map([['bad', 'a\0b']])

@@ -13,11 +13,10 @@ import { type Asked, cancelled, takeTurns, within } from './turns.ts'
 
 export interface ExecutorOptions {
   readonly system?: AgentSystem
-  /** Folders with `resource.d/PROVIDER/TYPE`, the first first. */
+  /** Folders with `resource.d/PROVIDER/TYPE`, in search order. */
   readonly ocfRoots?: readonly string[]
   /** Folders with `fence_…`. */
   readonly fenceFolders?: readonly string[]
-  /** Where init scripts are. */
   readonly initFolder?: string
   /** The folder with the state folders of trial nodes, for `fence_muster`. */
   readonly nodes?: string
@@ -27,21 +26,24 @@ export interface ExecutorOptions {
   readonly state?: string | undefined
   /** The folder with Pacemaker's tools for OCF agents. */
   readonly tools?: string | undefined
-  /** PATH of everything that is run. */
+  /** The PATH of every program that the executor runs. */
   readonly path?: string
-  /** What agents say beside how they ended. */
+  /** Receives warnings, and the standard error of failed agents. */
   readonly log: (text: string) => void
 }
 
-/** Runs what it is told, and says how that ended. It decides nothing. */
+/**
+ * Runs resource and fence agents and reports their results, like pacemaker-execd. It makes no decisions. Actions are serialised by
+ * `action-queue.ts`, translated by the file for their standard (`ocf`, `systemd`, `services`, `fence-devices`), and run by `program.ts`.
+ */
 export interface Executor {
   /** Never rejects. */
   readonly run: (operation: Operation) => Promise<Ended>
-  /** Fenced is whoever is answered with status 0 and code 0, and nobody else. Never rejects. */
+  /** The target is fenced only if the result has status 0 and code 0. Never rejects. */
   readonly fence: (fencing: Fencing) => Promise<Ended>
   /** Why this agent cannot run on this node, if it cannot. */
   readonly whyMissing?: (agent: Agent) => string | undefined
-  /** Ends what still runs. What comes later is cancelled at once. */
+  /** Cancels all running and queued actions. Later actions are cancelled at once. */
   readonly close: () => Promise<void>
 }
 
@@ -88,7 +90,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     }
   }
 
-  /** In turn, with what the agent had to say where it did not succeed. */
+  /** Queues an action, and logs the agent's standard error if it fails. */
   async function take(asked: Asked, parameters: Operation['parameters'], work: Work): Promise<Ended> {
     const { resource, task, timeout } = asked
     const warn = (line: string) => options.log(`${resource} ${task}: ${line}`)
@@ -133,7 +135,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
 
 type Work = (leash: Leash) => Promise<Ended>
 
-/** Not running, running promoted and degraded are answers. */
+/** The exit codes that are failures. Not running, promoted and degraded are valid states. */
 const failures: readonly number[] = [1, 2, 3, 4, 5, 6, 9]
 
 function lastLines(text: string): string[] {
@@ -144,7 +146,7 @@ function lastLines(text: string): string[] {
     .map(line => printable(line.slice(0, 500)))
 }
 
-/** Of an action without a timeout: that of the cluster option `default-action-timeout`. */
+/** Applies to an action without a timeout. It is the default of the cluster option `default-action-timeout`. */
 const usualTimeout = 20_000
 const longestTimer = 2 ** 31 - 1
 

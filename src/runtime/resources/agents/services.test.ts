@@ -45,7 +45,7 @@ test('a unit that does not stay active has failed to start', async () => {
   expect(await executor.run(operation('monitor', unit))).toMatchObject({ status: 0, code: 7 })
 })
 
-test('a unit that is not there is not installed, and has stopped', async () => {
+test('a missing unit is not installed, and its stop succeeds', async () => {
   const { executor, asked } = systemd()
   const absent = { ...unit, type: 'absent' }
   expect(await executor.run(operation('start', absent))).toMatchObject({ status: 7, code: 5 })

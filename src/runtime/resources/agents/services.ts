@@ -6,13 +6,13 @@ import type { Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
 import { runSystemd } from './systemd.ts'
 
-/** `service` is an init script where there is one of that name, and a unit of systemd otherwise. */
+/** The standard `service` uses the init script of that name if there is one, and otherwise the systemd unit. */
 export function runService(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
   const script = path.join(places.initFolder, path.basename(operation.type))
   return existsSync(script) ? runLsb(operation, places, leash) : runSystemd(operation, places, leash)
 }
 
-/** An init script, whose word for `monitor` is `status` (LSB 5.0, "Init Script Actions"). */
+/** Runs an init script, for which `monitor` is called `status` (LSB 5.0, "Init Script Actions"). */
 export async function runLsb(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
   const { type, task, timeout } = operation
   const found = places.find([places.initFolder], type)
@@ -22,7 +22,7 @@ export async function runLsb(operation: Operation, places: Places, leash: Leash)
   return endedOf(outcome, task, timeout, task === 'monitor' ? lsbStatus : code => (code <= 7 ? code : codes.generic))
 }
 
-/** Dead with a pid file or a lock file left behind is not running, too. */
+/** Maps the exit code of `status` to OCF. A dead service with a stale pid or lock file (1, 2) is not running. */
 function lsbStatus(code: number): number {
   if (code === 0) return codes.ok
   if (code <= 3) return codes.notRunning

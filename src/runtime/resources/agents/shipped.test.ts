@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { shippedAgent } from './shipped.ts'
 import { bench, operation } from './testing/operations.ts'
 
-test('a copy of TicketMember finds Muster under a Muster node, and elsewhere says that it must be a link', async () => {
+test('a copy of TicketMember finds Muster under a Muster node, and elsewhere reports that it must be a link', async () => {
   const { executor, folder, script } = bench()
   const copy = 'resource.d/muster/TicketMember'
   script(copy, readFileSync(shippedAgent('ocf', 'muster', 'TicketMember')?.[1] ?? '', 'utf8'))

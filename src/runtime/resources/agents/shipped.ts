@@ -1,6 +1,6 @@
 import path from 'node:path'
 
-/** Muster's own agents: programs of this folder, which this very Node runs. */
+/** Muster's built-in agents are programs in this folder, run by the same Node binary as the daemon. */
 const trial = 'trial'
 const fence = 'fence-muster'
 const packageFolder = path.join(
@@ -12,7 +12,7 @@ const member = path.join(packageFolder, 'src/install/ocf/TicketMember')
 /** The compiled `muster` command, which a copy of that script cannot find by itself. */
 export const mainProgram = path.join(packageFolder, 'dist', 'src', 'cli', 'main.js')
 
-/** What runs an agent of Muster, or nothing when the name is another's. */
+/** The command line of a built-in agent, or undefined for any other agent. */
 export function shippedAgent(standard: string, provider: string, type: string): readonly string[] | undefined {
   if (standard === 'ocf' && provider === 'muster' && type === 'Trial') return run(trial)
   if (standard === 'ocf' && provider === 'muster' && type === 'TicketMember') return ['/bin/sh', member]

@@ -8,7 +8,7 @@ import { type AgentSystem, spawnProgram } from './program.ts'
 import { writeTools } from './tool-folder.ts'
 import { installedTools } from './tools.ts'
 
-/** Agents as processes of this machine. */
+/** Runs agents as processes of this machine. */
 export const realAgents: AgentSystem = {
   clock: realClock,
   random: () => Math.random(),

@@ -6,7 +6,7 @@ import { pause } from './pause.ts'
 import type { Places } from './places.ts'
 import { type Leash, type Outcome, runProgram } from './program.ts'
 
-/** What `systemctl` exits with where it knows no such unit. */
+/** The exit code of `systemctl` for an unknown unit. */
 const noSuchUnit = 5
 
 /**
@@ -31,7 +31,7 @@ function systemctl(args: readonly string[], places: Places, leash: Leash): Promi
   return runProgram({ file: 'systemctl', args, env: { PATH: places.path, LC_ALL: 'C' } }, leash)
 }
 
-/** Only services restart, and the folder exists only where systemd runs. */
+/** The path of the unit's override. Undefined for units that are not services, and on machines that do not run systemd. */
 function overrideOf(unit: string, unitFolder: string | undefined): string | undefined {
   if (/\.(?:socket|(?:auto)?mount|timer|path|target|swap|slice|scope|device)$/.test(unit)) return undefined
   if (unitFolder === undefined || !existsSync(unitFolder)) return undefined
@@ -50,7 +50,7 @@ function written(override: string, { warn }: Leash): boolean {
   }
 }
 
-/** An override that stays is no reason to fail a stop, and fence the node. */
+/** A failure is not an error: a leftover override must not fail the stop and get the node fenced. */
 function removed(override: string): boolean {
   try {
     rmSync(override)
@@ -60,7 +60,7 @@ function removed(override: string): boolean {
   }
 }
 
-/** After a start or stop the unit is asked for its state: only that tells whether it stayed so. */
+/** After a start or stop, polls `is-active` until the state is stable, since the unit may fail right after a successful command. */
 async function runUnit({ type, task, timeout }: Operation, places: Places, leash: Leash): Promise<Ended> {
   const call = (verb: string) => systemctl([verb, type], places, leash)
   const ended = (outcome: Outcome) => endedOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
@@ -77,7 +77,7 @@ async function runUnit({ type, task, timeout }: Operation, places: Places, leash
   for (let ms = 50; ; ms = Math.min(2_000, ms * 2)) {
     const outcome = await call('is-active')
     const state = outcome.kind === 'exited' ? outcome.output.trim() : ''
-    // Where systemd does not run, nobody knows.
+    // systemctl prints no state if systemd is not running, so the state of the unit is unknown.
     if (state === '') return { ...ended(outcome), ...(outcome.kind === 'exited' && unknown) }
     const active = ['active', 'reloading', 'refreshing'].includes(state)
     const changing = ['activating', 'deactivating', 'maintenance'].includes(state)

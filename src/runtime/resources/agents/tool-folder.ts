@@ -3,7 +3,7 @@ import path from 'node:path'
 import { makeTrustedFolder, writeNewFile } from '../../../os/trust.ts'
 import { toolNames, versionText } from '../../protocol/tool-requests.ts'
 
-/** Writes a script for each of Pacemaker's tools, which asks the node at `socket`. Throws if agents could not run them. */
+/** Writes a script for each of Pacemaker's tools that forwards the call to the node at `socket`. Throws if agents could not run them. */
 export function writeTools(folder: string, socket: string): void {
   const command = commandOf('client.cjs', socket)
   makeTrustedFolder(folder, 0o700)
@@ -16,13 +16,13 @@ export function writeTools(folder: string, socket: string): void {
   if (/[\s:'"$`\\;&|<>()*?]/.test(folder)) throw new Error(`${folder} has characters that agents do not quote`)
 }
 
-/** The shell words that start a program of `pacemaker-tools`. */
+/** The quoted shell command that starts a program of `pacemaker-tools`. */
 export function commandOf(program: 'client.cjs' | 'wrapper.js', ...args: readonly string[]): string {
   const file = path.join(import.meta.dirname, '../../pacemaker-tools', program)
   return [process.execPath, file, ...args].map(quoted).join(' ')
 }
 
-/** By a rename, since an agent from before a restart may be running the old one. */
+/** Replaces the script atomically, since an agent from before a restart may be running the old one. */
 export function writeScript(file: string, code: string, mode = 0o700): void {
   writeNewFile(`${file}.new`, `#!/bin/sh\n${code}\n`, mode)
   renameSync(`${file}.new`, file)

@@ -4,7 +4,7 @@ import { memoised } from '../../../policy/lookup.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import { findIn } from './places.ts'
 
-/** Those that Muster lacks, and any that is called by the path which Pacemaker installs it under. */
+/** Matches the tools that Muster lacks, and tools that are called by their absolute path under /usr/sbin. */
 const tools =
   /\bcrm_(?:ticket|simulate|failcount|standby|shadow)\b|\/usr\/sbin\/(?:crm_\w+|attrd_updater|cibadmin|crmadmin|stonith_admin)\b/g
 const largest = 1024 * 1024
@@ -20,7 +20,7 @@ export function installedTools(root = '/usr/lib/ocf'): ToolsOf {
   return (provider, type) => ofProvider(provider)(type)
 }
 
-/** Without comments and descriptions. */
+/** The text of an agent without its comments and descriptions. */
 function codeOf(file: string): string {
   try {
     return statSync(file).size > largest ? '' : readFileSync(file, 'latin1').replace(/^[ \t]*#.*|<longdesc[^<]*/gm, '')

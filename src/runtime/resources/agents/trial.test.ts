@@ -52,7 +52,7 @@ test('Trial fails as asked: by name, on one node, or while a file exists', async
   expect(await run('stop', failing(`${folder}/broken`))).toMatchObject({ status: 0, code: 1 })
 })
 
-test('Trial says which of its parameters is wrong', async () => {
+test('Trial reports which of its parameters is invalid', async () => {
   expect(await trial({ delay: 'long' }).run('validate-all')).toMatchObject({
     ...{ status: 0, code: 2 },
     reason: "delay is 'long', and no time such as 500ms or 2s",
@@ -71,14 +71,14 @@ test('Trial no longer runs when the process that started it has ended', async ()
   await once(node, 'exit')
   expect((await run('monitor')).code).toBe(7)
 
-  // A start that was under way at that moment comes to nothing.
+  // A start that was in progress at that moment has no effect.
   const [file = '', ...args] = shippedAgent('ocf', 'muster', 'Trial') ?? []
   const env = { OCF_RESKEY_state: `${folder}/late`, MUSTER_LIFE: `${node.pid} then` }
   expect(spawnSync(file, [...args, 'start'], { env }).status).toBe(1)
   expect(existsSync(`${folder}/late`)).toBe(false)
 })
 
-test('Trial describes itself as other agents do', async () => {
+test('Trial prints metadata as other agents do', async () => {
   const { output = '' } = await trial().run('meta-data')
   for (const name of ['state', 'journal', 'delay', 'fail']) expect(output).toContain(`<parameter name="${name}"`)
   const dtd = '/usr/share/resource-agents/ra-api-1.dtd'

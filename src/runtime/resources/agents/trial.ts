@@ -6,8 +6,8 @@ import { makeTrustedFolder } from '../../../os/trust.ts'
 import { isOver } from './lives.ts'
 
 /**
- * The resource agent `ocf:muster:Trial`: a resource that does nothing but keep track of whether it runs, and of when it
- * did. Imports little, since it has to start quickly.
+ * The resource agent `ocf:muster:Trial`: a dummy resource that only records whether it is running, and when it started and stopped. It
+ * has few imports, since it has to start quickly.
  */
 const metadata = `<?xml version="1.0"?>
 <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
@@ -83,10 +83,10 @@ const instance = env.OCF_RESOURCE_INSTANCE ?? 'trial'
 const node = env.OCF_RESKEY_CRM_meta_on_node ?? hostname()
 const { OCF_RESKEY_journal: journal, OCF_RESKEY_fail: fail = '', OCF_RESKEY_delay: delay = '0' } = env
 const task = process.argv[2] ?? ''
-/** The process of the node that runs this, where it says so. */
+/** The `ownIdentity` of the node that runs this agent, or empty under another resource manager. */
 const life = env.MUSTER_LIFE ?? ''
 
-/** An exit code that has a reason. */
+/** A failure with an OCF exit code and an exit reason. */
 class Failure extends Error {
   readonly code: number
   constructor(code: number, reason: string) {
@@ -136,11 +136,11 @@ async function change(to: 'start' | 'stop'): Promise<void> {
   if (runs(state) === wanted) return
   failIfAsked(to)
   await wait(milliseconds())
-  // What a machine was about to do when it lost power never happens.
+  // Simulates a power loss: an action has no effect if its node has exited in the meantime.
   if (life !== '' && isOver(life)) throw new Failure(generic, 'its node has ended')
   if (wanted) writeFileSync(state, life)
   else rmSync(state, { force: true })
-  // One line is one write: nodes can share a journal.
+  // Each line is appended by a single write, so nodes can share a journal.
   if (journal) appendFileSync(journal, `${new Date().toISOString()} ${node} ${instance} ${to}\n`)
 }
 
@@ -158,7 +158,7 @@ function monitor(state: string): number {
   return ok
 }
 
-/** Also that the node which started it still lives, where that is known. */
+/** The resource runs if its state file exists and the node that started it, if recorded, is still alive. */
 function runs(state: string): boolean {
   if (!existsSync(state)) return false
   const starter = readFileSync(state, 'utf8')
@@ -169,7 +169,7 @@ function stateFile(): string {
   const state = env.OCF_RESKEY_state || path.join(tmpdir(), `muster-trial-${userInfo().uid}/`)
   const folder = state.endsWith('/') || statSync(state, { throwIfNoEntry: false })?.isDirectory()
   try {
-    // Anybody can predict the default, and create it first.
+    // The default path is predictable, so another user could create it first.
     if (!env.OCF_RESKEY_state) makeTrustedFolder(state, 0o700)
     else mkdirSync(folder ? state : path.dirname(state), { recursive: true, mode: 0o700 })
   } catch (error) {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { agent, bench, operation } from './testing/operations.ts'
 import { takeTurns } from './turns.ts'
 
-test('actions of one resource run one after another, those of two beside each other', async () => {
+test('actions of one resource run one after another, and those of two run concurrently', async () => {
   const { executor, folder, script } = bench()
   // Each `start` waits for the other resource's: they only end if both run.
   script(
@@ -35,7 +35,7 @@ test('a stop does not wait for a recurring monitor', async () => {
   expect(await monitor).toMatchObject({ status: 1 })
 })
 
-test('nothing is begun beside a process that cannot be ended, and its resource alone waits', async () => {
+test('a process that cannot be killed blocks the actions of its own resource only', async () => {
   const { take } = takeTurns()
   const asked = { resource: 'web', task: 'start', interval: 0, timeout: 20 }
   const done = { status: 0, code: 0 }
@@ -54,7 +54,7 @@ test('nothing is begun beside a process that cannot be ended, and its resource a
   expect(await take(asked, async () => done)).toEqual(done)
 })
 
-test('what goes wrong in one action is its end, and does not hold up the next', async () => {
+test('an exception fails its action, and does not block the next', async () => {
   const { take } = takeTurns()
   const asked = { resource: 'web', task: 'start', interval: 0, timeout: 1_000 }
   expect(await take(asked, () => Promise.reject(new Error('oh')))).toEqual({ status: 4, code: 1, reason: 'oh' })

@@ -4,9 +4,9 @@ import type { AgentSystem, Leash } from './program.ts'
 import { realAgents } from './system.ts'
 
 interface Turn {
-  /** Reported; what it ran may still be there. */
+  /** Resolves when the result is reported. A stuck process may still exist. */
   readonly ended: Promise<unknown>
-  /** Nothing that it ran is there any more. */
+  /** Resolves when all processes of this action and of earlier ones have exited. */
   readonly gone: Promise<unknown>
   readonly recurring: boolean
   readonly cancel: () => void
@@ -14,27 +14,27 @@ interface Turn {
 
 export interface Asked {
   readonly resource: string
-  /** Where it takes its turn, if not among the actions of its resource. */
+  /** The name of the queue. It defaults to the resource. */
   readonly queue?: string
   readonly task: string
   readonly interval: number
-  /** Milliseconds, from when its turn comes. */
+  /** Milliseconds, counted from the start of the action. */
   readonly timeout: number
 }
 
 export interface Turns {
-  /** Does the work when all that was asked before of the same resource is over. Never rejects. */
+  /** Runs `work` after all earlier actions in the same queue. Never rejects. */
   readonly take: (asked: Asked, work: (leash: Leash) => Promise<Ended>) => Promise<Ended>
-  /** Cancels everything; resolves when all of it has ended. */
+  /** Cancels all actions, and resolves when all have reported a result. */
   readonly close: () => Promise<void>
 }
 
-/** What does not wait for a recurring monitor. */
+/** Whether a task cancels the recurring monitors of its resource instead of waiting for them. */
 export const endsMonitors = (task: string) => task === 'stop' || task === 'demote'
 
 export const cancelled: Ended = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
 
-/** One action of a resource at a time. */
+/** Runs the actions of each resource one at a time, in order. */
 export function takeTurns(system: AgentSystem = realAgents): Turns {
   const waiting = new Map<string, readonly Turn[]>()
   let closed = false
@@ -43,7 +43,7 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
     if (closed) return Promise.resolve(cancelled)
     const { resource, queue = resource, task, interval, timeout } = asked
     const before = waiting.get(queue) ?? []
-    // A monitor that hangs would otherwise put off the very stop that it calls for.
+    // Otherwise a hanging monitor would delay the stop that recovers from it.
     if (endsMonitors(task)) for (const turn of before) if (turn.recurring) turn.cancel()
     const pulled = new AbortController()
     const held: Promise<unknown>[] = before.map(turn => turn.gone)
@@ -54,7 +54,7 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
     }
 
     async function begin(): Promise<Ended> {
-      // With nothing before it, it begins in this call: the first start of a transition does not wait until all others are prepared.
+      // With an empty queue the action starts synchronously, so the first start of a transition does not wait for the others.
       if (before.length > 0 && !(await isFree()) && !pulled.signal.aborted)
         return {
           status: statuses.timedOut,
@@ -97,7 +97,7 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
   }
 }
 
-/** Whether something happened before a time was over, or the wait was given up. */
+/** Resolves with true if `event` occurs within `ms` milliseconds and before `signal` aborts. */
 export async function within(clock: Clock, event: Promise<unknown>, ms: number, signal: AbortSignal): Promise<boolean> {
   let give = () => {}
   const over = new Promise<false>(resolve => (give = () => resolve(false)))

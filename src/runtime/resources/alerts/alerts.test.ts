@@ -51,7 +51,7 @@ test('a failure is an event, and a probe that finds nothing is none', () => {
   expect(resourceEvents('alpha', job('web', 'monitor', { expected: 7 }), stopped, 5)).toEqual([])
 })
 
-test('fail counts and membership are told when they change', () => {
+test('changes of fail counts and membership raise events', () => {
   const cluster = clusterIn(cib(''))
   const [alpha, beta] = cluster.cib.nodes.items.map(one => present(one, untouched)) as [NodeEntry, NodeEntry]
   const having = (...nodes: NodeEntry[]) => ({ ...cluster, cib: { ...cluster.cib, nodes: new List(nodes) } }) as Cluster
@@ -63,7 +63,7 @@ test('fail counts and membership are told when they change', () => {
   ])
 })
 
-test('an agent gets the variables and its own attributes; what goes wrong is logged', async () => {
+test('an agent gets the variables and its own attributes, and its failures are logged', async () => {
   const [ran, logged]: [Program[], string[]] = [[], []]
   const sender = createAlertSender(
     text => logged.push(text),

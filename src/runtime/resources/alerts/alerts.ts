@@ -19,7 +19,7 @@ export interface AlertsOptions {
   readonly send: AlertSender['send']
 }
 
-/** Makes alerts of what the controller says: of actions on the node that ran them, of all else on every node. */
+/** Raises alerts from the controller's signals. Resource alerts are raised on the node that ran the action, all others on every node. */
 export function alerting({ self, clock, cluster, document, send }: AlertsOptions): Listener {
   const began = new Map<string, number>()
   const keyOf = (job: Job) => `${instanceOf(job)} ${job.task} ${job.interval}`
@@ -45,7 +45,7 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
       const { word, from } = signal as Announced
       if (word.kind !== 'Fenced' && word.kind !== 'Unfenced') return
       const action = word.kind === 'Unfenced' ? 'on' : optionsOf(cluster().cib).fenceAction
-      // A delisted node leaves the CIB in the very step that tells of its fencing.
+      // A delisted node leaves the CIB in the step that reports its fencing, so its name is taken from the previous CIB.
       raise(() => [fencingEvent(nameIn(seen ?? cluster(), word.node), nameIn(cluster(), from), action, word.done)])
     },
     AttributesAre: signal => {

@@ -5,7 +5,7 @@ import type { Document } from '../../../policy/document.ts'
 import { textsOf } from '../../../policy/parameters.ts'
 import type { AlertEvent } from './events.ts'
 
-/** One call of an alert agent for each event that it selects: there is one for each recipient. */
+/** An alert agent with one of its recipients. It is called once for each event that it selects. */
 export interface Alert {
   readonly id: string
   readonly path: string
@@ -21,7 +21,7 @@ export interface Alert {
 const usualTimeout = 30_000
 const longestTimer = 2 ** 31 - 1
 
-/** The `alerts` of a CIB. What a recipient says overrides what its alert says. */
+/** The `alerts` of a CIB. The attributes of a recipient override those of its alert. */
 export function alertsOf(document: Document): readonly Alert[] {
   return childrenOf(within(document.configuration, 'alerts'), 'alert').flatMap(alert => {
     const recipients = childrenOf(alert, 'recipient')
@@ -51,7 +51,7 @@ const selectors = {
   attribute: 'select_attributes',
 } as const
 
-/** Changes of attributes are only for those who ask for them. */
+/** Attribute events are sent only to alerts that select them explicitly. */
 function selects(select: Element | undefined, event: AlertEvent): boolean {
   if (!select?.children.length) return event.kind !== 'attribute'
   const selector = within(select, selectors[event.kind])

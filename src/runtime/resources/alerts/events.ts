@@ -8,14 +8,14 @@ import { decrypted } from '../../../trace/encrypted.ts'
 import { statuses } from '../agents/operation.ts'
 import { instanceOf } from '../operations.ts'
 
-/** What an alert agent is told of an event, by Pacemaker's names without `CRM_alert_`. */
+/** The variables that an alert agent receives for an event, under Pacemaker's names without the prefix `CRM_alert_`. */
 export interface AlertEvent {
   readonly kind: 'node' | 'fencing' | 'resource' | 'attribute'
   readonly node: string
   readonly [variable: string]: string | number
 }
 
-/** Alert agents compare these with Pacemaker's. */
+/** These texts must equal Pacemaker's, since alert agents match them. */
 const exitCodes = [
   ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
   ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
@@ -26,7 +26,7 @@ const interruptions: Readonly<Record<number, string>> = {
   [statuses.notInstalled]: 'Not installed',
 }
 
-/** A probe that finds nothing is no event. `took` is in milliseconds. */
+/** A probe with the expected result raises no event. `took` is in milliseconds. */
 export function resourceEvents(node: string, job: Job, { status, code }: Ending, took: number): AlertEvent[] {
   if (isProbe(job) && code === job.expected) return []
   const desc = status === statuses.done ? (exitCodes[code] ?? 'degraded') : (interruptions[status] ?? 'error')
@@ -54,7 +54,7 @@ export function fencingEvent(node: string, by: string, action: string, done: boo
 
 export type Observed = Cluster & { readonly written?: AttributesAre['written'] | undefined }
 
-/** Nodes that have joined or are lost, and their attributes that have changed, between two states of the CIB. */
+/** The membership and attribute events between two states of the CIB. */
 export function changeEvents(before: Observed | undefined, after: Observed): AlertEvent[] {
   return [...after.hosts].flatMap(([nodeid, host]) => {
     const now = after.cib.nodes.items[host] as NodeEntry

@@ -11,11 +11,11 @@ import type { AlertEvent } from './events.ts'
 /** Runs alert agents. Nothing in the cluster waits for them, and their failures are only logged. */
 export interface AlertSender {
   readonly send: (alerts: readonly Alert[], event: AlertEvent) => void
-  /** Gives those that are under way a moment, and ends the rest. */
+  /** Waits up to `closeGraceMs` for the pending alerts, and cancels the rest. */
   readonly close: () => Promise<void>
 }
 
-/** The release of Pacemaker whose variables these are. Agents refuse to run without one. */
+/** The Pacemaker release whose variables are provided. Alert agents refuse to run without a version. */
 const version = '2.1.5'
 const atOnce = 4
 const mostWaiting = 1_000

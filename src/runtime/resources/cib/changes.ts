@@ -2,7 +2,7 @@ import { applyPatchset } from '../../../formats/cib/patchset.ts'
 import { printVerbatim, readVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 
-// What patch and rollback make of an exported CIB.
+// The effect of a patch or a rollback on an exported CIB.
 
 type Result = Element | { readonly error: string }
 
@@ -11,7 +11,7 @@ export function parsed(text: string): Result {
   return root ?? { error: diagnostics.map(({ span, message }) => `${span.line}:${span.column}: ${message}`).join('\n') }
 }
 
-/** The status is the members' own, so changes of it are skipped. */
+/** Applies a patchset. Changes of the status section are skipped, since only the members write it. */
 export function patched(root: Element, patch: Element): Result {
   const children = patch.children.filter(one => !/^\/cib\/status(?:\/|$)/.test(one.attributes.path ?? ''))
   const made = applyPatchset(root, { ...patch, children })
@@ -21,7 +21,7 @@ export function patched(root: Element, patch: Element): Result {
   return printVerbatim(now) === printVerbatim(within(root, 'configuration') as Element) ? root : made.root
 }
 
-/** The epoch that a patchset was made for, if it says so. */
+/** The epoch that a patchset was made for, if it names one. */
 export function epochOfPatch(patch: Element): number | undefined | { readonly error: string } {
   const source = within(patch, 'version', 'source')
   if (source?.attributes.epoch === undefined) return undefined

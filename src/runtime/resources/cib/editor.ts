@@ -25,11 +25,11 @@ export interface EditRequest {
   readonly summary: string
   /** The change is refused as stale unless the CIB has this epoch. */
   readonly epoch?: number | undefined
-  /** Gets the exported CIB, and is called again if another writer came first. To return its argument makes no revision. */
+  /** Receives the exported CIB, and is called again after a conflicting write. If it returns its argument, no revision is made. */
   readonly change: (root: Element) => Element | Refused
-  /** The operator replaces the whole CIB: that resolves conflicts, and unsupported features are refused even if they were there. */
+  /** Set if the operator replaces the whole CIB. That resolves conflicts, and even existing unsupported features are refused. */
   readonly whole?: boolean
-  /** To newly name an agent that this node lacks is refused, rather than warned of. */
+  /** Refuses a change that introduces an agent which this node lacks. By default that is only a warning. */
   readonly checkAgents?: boolean | undefined
 }
 
@@ -96,21 +96,21 @@ export function createEditor(
     return { ...made, warnings, result, content, undo: sourceDelta(made.cluster.source, before.cluster.source) }
   }
 
-  /** Nothing if another writer came first. */
+  /** One compare-and-swap. Returns undefined if another writer came first. */
   async function attempt(request: EditRequest): Promise<EditResult | undefined> {
     const before = configuration()
     const epoch = epochOf(before)
-    // This node may be the one that is behind, so the ring is asked all the same.
+    // This node's CIB may be the outdated one, so an empty change is still sent through the ring to check it.
     const outdated = (request.epoch ?? epoch) !== epoch
     const began = clock.now()
     const proposal = outdated ? unchanged : propose(before, request)
     if ('error' in proposal) return proposal
-    // A large CIB has held up the ring's token, and will do so again when the change is applied. It goes round in between.
+    // Compiling a large CIB has delayed the token, and applying it will do so again. Let the token circulate in between.
     if (clock.now() - began > longestStallMs) await new Promise<void>(resolve => clock.after(longestStallMs, resolve))
     const { content, changed, undo, warnings } = proposal
     const summary = printable(request.summary).slice(0, longestSummary)
     const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })
-    // The epoch tells it from any receipt of an earlier process, whatever the clock does.
+    // The epoch distinguishes the token from those of an earlier process, even if the clock was set back.
     const token = `${epoch}-${Math.floor(clock.wall())}-${++count}`
     const base = before.lineage.at(0)
     const result = await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark }))

@@ -6,7 +6,7 @@ import { nameIn } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
 import { withStandby } from './pairs.ts'
 
-/** Attributes of the root that describe one moment of a cluster. */
+/** Attributes of the root element that describe the state of a cluster rather than its configuration. */
 const momentary: ReadonlySet<string> = new Set([
   ...['epoch', 'num_updates', 'have-quorum', 'dc-uuid', 'execution-date', 'no-quorum-panic'],
   ...['cib-last-written', 'update-origin', 'update-client', 'update-user'],
@@ -19,12 +19,12 @@ export const epochOf = ({ lineage }: Configuration): number => lineage.at(0)?.ep
 export function exported(configuration: Configuration): Element {
   const { cluster, standby } = configuration
   let root = completed(cluster, epochOf(configuration))
-  // Earlier releases kept it beside the XML.
+  // Earlier releases stored standby outside the XML.
   for (const [id, on] of standby) root = withStandby(root, nameIn(cluster, id), on)
   return root
 }
 
-/** An earlier version, as far as the history reaches. */
+/** Reconstructs an earlier version by undoing the changes in the history. */
 export function exportedAt(configuration: Configuration, epoch: number): Element | { readonly error: string } {
   const { cluster, edits } = configuration
   const [oldest, newest] = [oldestEpoch(configuration), epochOf(configuration)]
@@ -42,7 +42,7 @@ export function oldestEpoch(configuration: Configuration): number {
   return last ? last.epoch - 1 : epochOf(configuration)
 }
 
-/** What is stored of a CIB: neither status nor version. */
+/** Removes the status section and the volatile attributes, which are not stored. */
 export function storable(root: Element): Element {
   const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !momentary.has(name)))
   return { ...root, attributes, children: root.children.filter(one => one.name !== 'status') }
@@ -55,7 +55,7 @@ function completed(cluster: Cluster, epoch: number): Element {
     children: [...found.children, ...sections.filter(name => !within(found, name)).map(name => element(name))],
   }))
   const root = updating(whole, ['configuration', 'nodes'], nodes => withHosts(nodes, cluster))
-  // Those of Pacemaker 2.1.5, which refuses to change a CIB with a newer feature set.
+  // These are the values of Pacemaker 2.1.5, which refuses to change a CIB with a newer feature set.
   const defaults = { crm_feature_set: '3.16.1', 'validate-with': 'pacemaker-3.9', admin_epoch: '0' }
   const attributes = { ...defaults, ...root.attributes, epoch: String(epoch), num_updates: '0' }
   return { ...root, attributes, children: [...root.children, element('status')] }

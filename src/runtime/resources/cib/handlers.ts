@@ -23,7 +23,7 @@ export type CibHistory = {
   }[]
 }
 
-/** Answers the verbs of `groups/cib-verbs.ts`. */
+/** Handles the `cib` and `cib-…` requests of the control socket. */
 export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOptions, 'node' | 'state'>): Handlers {
   const { configuration } = editor
   const submit = (dryRun: boolean | undefined, request: EditRequest) =>
@@ -50,7 +50,7 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
         return result
       }
       const result = await submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, checkAgents, change })
-      // As in Pacemaker, deleting what is not there is no error. It may still be a mistyped path.
+      // As in Pacemaker, deleting a missing element is not an error. The warning helps with a mistyped path.
       return idle && !('error' in result) ? { ...result, warnings: ['the patch changes nothing'] } : result
     },
     'cib-attribute': pair =>

@@ -4,7 +4,7 @@ import type { Executor } from '../agents/run.ts'
 
 const mostNamed = 10
 
-/** A sentence for each primitive that a change gives an agent which this node lacks. */
+/** Returns a warning for each primitive that is new or has a new agent, if this node lacks the agent. */
 export function missingAgents(before: Cluster, after: Cluster, { whyMissing }: Executor): readonly string[] {
   const old = new Map(before.cib.resources.items.map(one => [one.name, one]))
   const found = after.cib.resources.items.flatMap(({ sort, name, class: standard, provider, type }) => {

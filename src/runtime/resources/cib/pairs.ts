@@ -10,13 +10,13 @@ export interface Pair {
   readonly section: string
   /** By name or id. */
   readonly node?: string | undefined
-  /** The id of its set. Without it, the pair is changed in each set that has it and no rule. */
+  /** The id of its set. By default the pair is changed in every set that contains it and has no rule. */
   readonly set?: string | undefined
   readonly name: string
   readonly value: string | null
 }
 
-/** In the id of a pair: standby was set by command. */
+/** This label in the id of a pair marks a standby that was set by a command. */
 const byCommand = 'standby-by-command'
 
 export function nodeIn(root: Element, name: string | undefined): Element | undefined {
@@ -24,7 +24,7 @@ export function nodeIn(root: Element, name: string | undefined): Element | undef
   return nodes.find(one => one.attributes.uname === name) ?? nodes.find(one => one.attributes.id === name)
 }
 
-/** The very same tree if it has that value already. New sets and pairs get the ids that `crm_attribute` gives them. */
+/** Returns `root` itself if it has the value already. New sets and pairs get the ids that `crm_attribute` would give them. */
 export function withPair(root: Element, pair: Pair, label: string = pair.name): Element {
   const { section, name, value } = pair
   const node = section === 'nodes' ? nodeIn(root, pair.node) : undefined
@@ -77,8 +77,8 @@ export function withStandby(root: Element, node: string, on: boolean): Element {
 }
 
 /**
- * `muster resources --replace` takes files that know nothing of the cluster's state, and so keeps standby that was set by command,
- * and the settings of a floating ticket member.
+ * Carries over to a replacement CIB any standby that was set by a command, and the settings of a floating ticket member. The files given
+ * to `muster resources --replace` do not contain that state.
  */
 export function keepingStandby(current: Element, given: Element): Element {
   let root = keepingTicketSettings(current, given)

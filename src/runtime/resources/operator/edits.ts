@@ -11,7 +11,7 @@ import { withPair, withStandby } from '../cib/pairs.ts'
 
 export type EditCommand = Omit<Extract<Request, { readonly do: 'resources-edit' }>, 'do' | 'dryRun'>
 
-/** The editor's form of an edit. `prepare` adds the status, for edits that depend on it. */
+/** Adapts an edit to `EditRequest.change`. `prepare` adds the status, for edits that depend on it. */
 export function changeBy(edit: Edit, prepare: Edit = root => root): EditRequest['change'] {
   const configurationIn = (root: Element): string => printVerbatim(within(root, 'configuration') ?? root)
   return root => {
@@ -89,7 +89,7 @@ function edited(root: Element, command: EditCommand): Element {
   }
 }
 
-/** Of a resource, a node or the cluster. */
+/** Sets or clears maintenance for a resource, a node or the whole cluster. */
 function withMaintenance(root: Element, { resource, node }: EditCommand, on: boolean): Element {
   if (resource !== undefined && node !== undefined) throw new WrongRequest('name a resource or a node, not both')
   if (resource !== undefined) return inMaintenance(root, resource, on)

@@ -11,7 +11,7 @@ import { pendingText, until, type Watched } from './wait.ts'
 export interface Restarting extends Watched {
   readonly editor: Editor
   readonly withStatus: Edit
-  /** The node is shutting down, and must not leave the resource stopped. */
+  /** Whether the node is shutting down. It must not leave the resource stopped. */
   readonly isLeaving: () => boolean
   readonly log: (text: string) => void
 }
@@ -28,8 +28,8 @@ export function stopRequestOf({ resource, node }: Placement, withStatus: Edit): 
 }
 
 /**
- * Stops a resource by a change of the CIB and reverts that, as `crm_resource --restart` does. The node does it rather than the
- * command, so only the node's own death or loss of quorum leaves it half done. The status of every node then says so.
+ * Stops a resource by a CIB change and then reverts the change, as `crm_resource --restart` does. The node does this rather than the
+ * client, so only a crash of the node or a loss of quorum can leave it half done. The status on every node then reports that.
  */
 export async function restart(around: Restarting, given: Placement, timeoutMs: number): Promise<Result> {
   const { editor, clock, status, isIdle, isLeaving } = around
@@ -70,7 +70,7 @@ function whyNot(resources: readonly ResourceStatus[]): string {
 /** Long enough for a membership change or two. */
 const releaseMs = 60_000
 
-/** The second change. An error if it could not be made. */
+/** The second change of a restart, which enables the resource again. Returns an error if retries cannot make it. */
 async function release(around: Restarting, placement: Placement): Promise<{ readonly error: string } | undefined> {
   const { editor, clock, isClosed } = around
   const { resource } = placement

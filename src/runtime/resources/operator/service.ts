@@ -19,7 +19,7 @@ export interface OperatorRequests {
   readonly close: () => void
 }
 
-/** Answers the verbs of `groups/operator-verbs.ts`. */
+/** Handles the requests `resources-edit`, `resources-wait` and `resources-restart`. */
 export function operatorRequests(
   { node, state }: RequestsOptions,
   { cluster, system, log }: Surroundings,

@@ -2,7 +2,7 @@ import type { Clock } from '../../host/clock.ts'
 import type { Result } from '../requests.ts'
 import type { ResourcesStatus } from '../status.ts'
 
-/** What waiting and restarting need of a node. */
+/** The view of a node that waiting and restarting need. */
 export interface Watched {
   readonly clock: Clock
   readonly isIdle: () => boolean

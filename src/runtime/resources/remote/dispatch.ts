@@ -11,7 +11,7 @@ import type { Surroundings } from '../surroundings.ts'
 import { refusalOf } from '../unsupported.ts'
 import { supplyText } from './supply.ts'
 
-/** At a parent: gives the jobs of its satellites the parameters that they have there. */
+/** Runs on a parent, and adds to each job of a satellite the parameters that the resource has on that satellite. */
 export function dispatching({ cluster, hear, log }: Surroundings): Listener {
   let planned: Planned | undefined
   let plan: Plan | undefined

@@ -43,7 +43,7 @@ export function whyNotUnlisted(node: Node, state: NodeState, next?: Listed, inFo
   return `the CIB still has ${names}: stop or fence a satellite, delete it from the CIB, and only then from ${next.file}`
 }
 
-/** The ring would stand still until the last of its members was upgraded. */
+/** Refuses satellites while a ring node runs an older release, since the controllers would stall until it was upgraded. */
 export function whyNotAdded(node: Node, state: NodeState, after: Cluster): string | undefined {
   const unable = machineState(node, state, 'Versions')?.unable.items ?? []
   if (unable.length === 0 || satellitesOf(after).size === 0) return undefined

@@ -40,7 +40,7 @@ export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteS
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text),
   })
-  /** By instance: why it must not start; why nothing can be done to it. */
+  /** By instance: the reason why it must not start, and the instances whose parameters could not be read. */
   const [blocked, unreadable] = [new Map<string, string | undefined>(), new Set<string>()]
   const executor: Executor = {
     ...inner,
@@ -56,9 +56,9 @@ export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteS
     unplanned: () => ({ ...nothing, source: '', action: undefined, planned: false, first: false }),
     refreshed: call => call,
   })
-  // The machine knows which parameters have changed.
+  // The machine tracks parameter changes itself, so no text to compare is needed.
   const inherited = inheritanceOf(folder, around, () => '')
-  // Only a node that sees the transitions can tell that a start is given up.
+  // Only a node that sees the transitions can detect that a planned start was abandoned.
   const running = jobRunner(around, calls, inherited, 'never settles')
   let released = false
   let onRelease = (): void => system.clock.soon(daemon.stop)

@@ -1,19 +1,19 @@
 import { decrypted, encryptedLike } from '../../../trace/encrypted.ts'
 import type { Call } from '../calls.ts'
 
-/** What a parent adds to a job, since a satellite has no CIB. */
+/** The data that a parent adds to a job, since a satellite has no CIB. */
 export interface Supply extends Pick<Call, 'ofResource' | 'attributes'> {
   /** Why the resource must not start. */
   readonly refusal?: string | undefined
 }
 
-/** Encrypted as `source`, the CIB's text, is: it has parameters, and ends up in traces. */
+/** Serialises a supply. It contains parameters and is recorded in traces, so it is encrypted if the CIB's text `source` is. */
 export function supplyText(source: string, { ofResource, attributes, refusal }: Supply): string {
   const { parameters, meta } = attributes
   return encryptedLike(source, JSON.stringify({ own: Object.fromEntries(ofResource), parameters, meta, refusal }))
 }
 
-/** Nothing if the text is damaged. */
+/** Returns undefined if the text is malformed. */
 export function readSupply(text: string): Supply | undefined {
   try {
     const { own, parameters, meta, refusal } = JSON.parse(decrypted(text)) as Record<string, unknown>

@@ -12,7 +12,7 @@ export const members: readonly Member[] = [
 export const cib = (resources: string, nodes = '<nodes/>') =>
   `<cib>\n<configuration><crm_config/>\n${nodes}\n<resources>${resources}</resources><constraints/></configuration>\n</cib>`
 
-/** A resource, with this inside. */
+/** A primitive of `ocf:muster:Trial` with the given content. */
 export const trial = (id: string, content = '') =>
   `<primitive id="${id}" class="ocf" provider="muster" type="Trial">${content}</primitive>`
 
@@ -37,13 +37,13 @@ export function job(name: string, task: string, more: Partial<Job> = {}): Job {
   }) as Job
 }
 
-/** A set of these values. */
+/** An attribute set with these values. */
 export function meta(values: Readonly<Record<string, string>>, element = 'meta_attributes'): string {
   const pairs = Object.entries(values).map(([name, value]) => `<nvpair name="${name}" value="${value}"/>`)
   return `<${element}>${pairs.join('')}</${element}>`
 }
 
-/** With the ids that the schema requires and tests leave out. */
+/** Adds the ids that the schema requires and tests leave out. */
 export function withIds(text: string): string {
   let count = 0
   return text.replace(

@@ -1,7 +1,7 @@
 import { closeSync, constants, existsSync, openSync, readFileSync, realpathSync, writeSync } from 'node:fs'
 import path from 'node:path'
 
-/** Each call throws when the system refuses. */
+/** Each method throws if its system call fails. */
 export interface WatchdogDevice {
   readonly path: string
   /** Milliseconds. */
@@ -13,7 +13,7 @@ export interface WatchdogDevice {
 
 /** WDIOF_MAGICCLOSE: without it, the death of the daemon stops the watchdog. */
 const magicClose = 0x100
-/** It is fed once a second. */
+/** The minimum timeout, given that the device is fed once a second. */
 const leastSeconds = 3
 
 /** A Linux watchdog device, not yet opened, since that starts it. Throws if it is unfit for fencing. */
@@ -47,7 +47,7 @@ function checkedTimeout(attributes: string): number {
   const read = (name: string): string => readFileSync(path.join(attributes, name), 'utf8').trim()
   if (!existsSync(path.join(attributes, 'timeout')))
     throw new Error(`${attributes}/timeout is missing: the kernel needs CONFIG_WATCHDOG_SYSFS`)
-  // To open it would feed it, while the other nodes may be counting on the reset.
+  // Opening a running device would feed it, while the other nodes may be relying on the reset.
   if (read('state') !== 'inactive')
     throw new Error(
       'it is already running: another program uses it, or a node has died and this machine is about to be reset',

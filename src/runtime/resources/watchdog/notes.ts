@@ -12,7 +12,7 @@ const hindrances: Readonly<Record<Hindrance, string>> = {
   Maintenance: 'maintenance-mode is on',
 }
 
-/** Where watchdog fencing is asked for, by the CIB or by `--watchdog`, and does not work. */
+/** Status notes for watchdog fencing that the CIB or `--watchdog` requests, but that is not in effect. */
 export function watchdogNotes(node: Node, state: NodeState): string[] {
   const controller = machineState(node, state, 'Controller')
   const witness = machineState(node, state, 'WatchdogWitness')

@@ -13,7 +13,7 @@ export function watchdogConfig({ totem }: CorosyncConf, timeout: number): Machin
   return { device: timeout, lease: totem.token + totem.consensus + 2000 }
 }
 
-/** An option that gives quorum to half of the nodes or fewer, whom their watchdogs would then reset. */
+/** Names a configured option that can give quorum to half of the nodes or fewer. Their watchdogs would then reset them. */
 export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefined {
   return Object.entries({
     two_node: quorum.twoNode,
@@ -25,7 +25,7 @@ export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefi
   }).find(([, on]) => on)?.[0]
 }
 
-/** Does to the device what the machine `Watchdog` says. It has no `close`: any other end of the daemon leaves the device running. */
+/** Applies the signals of the machine `Watchdog` to the device. It has no `close`, so any other exit leaves the device armed. */
 export function watchdogService(device: WatchdogDevice, { hear }: Pick<Host, 'hear'>, log: Log): Service {
   let last = ''
   function say(text: string): void {

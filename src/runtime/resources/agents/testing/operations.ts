@@ -6,7 +6,7 @@ import type { Operation } from '../operation.ts'
 import { createExecutor, type Executor, type ExecutorOptions } from '../run.ts'
 import { realAgents } from '../system.ts'
 
-/** A folder of the test's own, and an executor that looks for agents there first; both are gone after the test. */
+/** A temporary folder, and an executor that searches it first for agents. Both are removed after the test. */
 export interface Bench {
   readonly folder: string
   readonly executor: Executor
@@ -44,7 +44,7 @@ export function bench(options: Partial<ExecutorOptions> = {}): Bench {
   }
 }
 
-/** An action of an agent of the test's own, `ocf:test:Agent`, unless told otherwise. */
+/** An operation of the test agent `ocf:test:Agent`. `more` overrides its fields. */
 export function operation(task: string, more: Partial<Operation> = {}): Operation {
   return {
     ...{ resource: 'web', standard: 'ocf', provider: 'test', type: 'Agent', task, interval: 0, timeout: 20_000 },

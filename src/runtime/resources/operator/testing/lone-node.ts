@@ -14,13 +14,13 @@ import { findIn } from '../../agents/places.ts'
 import { clusterOf } from '../../cluster.ts'
 import { createResources, type Resources } from '../../resources.ts'
 
-/** A cluster of the node alpha, with its control socket. Its ring delivers at once, and its agents are a set of names. */
+/** A one-node cluster (alpha) with its control socket. Its ring delivers at once, and its fake agents only track active names. */
 export interface LoneNode {
   readonly folder: string
   readonly resources: Resources
   /** Starts and stops, as `start web`. */
   readonly calls: string[]
-  /** By call, what happens instead of success. */
+  /** Results that replace success, keyed as in `calls`. */
   readonly results: Map<string, Promise<Ended>>
   readonly setQuorum: (quorate: boolean) => void
   readonly close: () => Promise<void>
