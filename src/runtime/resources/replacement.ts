@@ -10,7 +10,7 @@ import { admit, type Validation } from './admission.ts'
 import { entryIn, type Member } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { startParametersOf } from './operations.ts'
-import { writtenAlike } from './written-alike.ts'
+import { writtenAlike } from './unchanged-resources.ts'
 
 export interface Replacement {
   readonly cluster: Cluster

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
-import { lifeOf } from './lives.ts'
+import { lifeOf } from './process-identity.ts'
 import type { Written } from './pid-file.ts'
 
 const longest = 60_000

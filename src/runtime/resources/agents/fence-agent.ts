@@ -3,7 +3,7 @@ import { endedOf } from './ended.ts'
 import { fenceInput, type Target } from './fence-input.ts'
 import { codes, type Ended } from './operation.ts'
 import { pause } from './pause.ts'
-import type { Places } from './places.ts'
+import type { Places } from './paths.ts'
 import { type Leash, type Outcome, runProgram } from './program.ts'
 import { shippedAgent } from './shipped.ts'
 

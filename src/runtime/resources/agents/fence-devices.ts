@@ -5,7 +5,7 @@ import { fenceInput, plugOf } from './fence-input.ts'
 import { type FenceTraits, readFenceTraits } from './fence-traits.ts'
 import { codes, type Ended, type Fencing, type Operation, statuses } from './operation.ts'
 import { pause } from './pause.ts'
-import type { Places } from './places.ts'
+import type { Places } from './paths.ts'
 import { type Leash, runProgram } from './program.ts'
 
 export interface FenceDevices {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { afterAll, afterEach, expect, test } from 'vitest'
-import { lifeOf } from './lives.ts'
+import { lifeOf } from './process-identity.ts'
 import { shippedAgent } from './shipped.ts'
 import { bench } from './testing/operations.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { endProcess } from './end-process.ts'
-import { lifeOf } from './lives.ts'
+import { lifeOf } from './process-identity.ts'
 import { readPidFile } from './pid-file.ts'
 
 /**

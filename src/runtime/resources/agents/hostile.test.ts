@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { lifeOf } from './lives.ts'
+import { lifeOf } from './process-identity.ts'
 import { agent, bench, operation } from './testing/operations.ts'
 
 /** Reads a file that an agent wrote in the test folder. */

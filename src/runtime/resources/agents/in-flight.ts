@@ -3,7 +3,7 @@ import { uptime } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { checkTrusted, makeTrustedFolder, readTrustedFile, writeNewFile } from '../../../os/trust.ts'
-import { lifeOf } from './lives.ts'
+import { lifeOf } from './process-identity.ts'
 
 /**
  * Agents outlive a node that is killed. If its next incarnation probed during a start, it would find the resource stopped, and the

@@ -1,7 +1,7 @@
 import { findFenceAgent } from './fence-agent.ts'
 import { findOcf } from './ocf.ts'
 import type { Operation } from './operation.ts'
-import type { Places } from './places.ts'
+import type { Places } from './paths.ts'
 import { shippedAgent } from './shipped.ts'
 
 export type Agent = Pick<Operation, 'standard' | 'provider' | 'type'>

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { endedOf, notInstalled, reasonPrefix } from './ended.ts'
-import { thisLife } from './lives.ts'
+import { thisLife } from './process-identity.ts'
 import { codes, type Ended, type Operation, undegraded } from './operation.ts'
-import type { Found, Places } from './places.ts'
+import type { Found, Places } from './paths.ts'
 import { type Leash, runProgram } from './program.ts'
 import { mainProgram, shippedAgent } from './shipped.ts'
 

@@ -4,11 +4,11 @@ import type { Account } from '../../../os/accounts.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
 import type { InFlight } from './in-flight.ts'
-import { keepOutput } from './kept-output.ts'
-import { type Child, spawnLightly } from './light-spawn.ts'
+import { keepOutput } from './output-capture.ts'
+import { type Child, spawnLightly } from './posix-spawn.ts'
 import { applyAgentLimit } from './open-files.ts'
 import { openPipe } from './pipes.ts'
-import type { Found } from './places.ts'
+import type { Found } from './paths.ts'
 
 export interface Program {
   readonly file: string

@@ -4,12 +4,12 @@ import { fenceDevices } from './fence-devices.ts'
 import { type Agent, whyMissing } from './missing.ts'
 import { runOcf } from './ocf.ts'
 import { type Ended, type Fencing, type Operation, statuses } from './operation.ts'
-import type { Places } from './places.ts'
+import type { Places } from './paths.ts'
 import type { AgentSystem, Leash } from './program.ts'
 import { runLsb, runService } from './services.ts'
 import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
-import { type Asked, cancelled, takeTurns, within } from './turns.ts'
+import { type Asked, cancelled, takeTurns, within } from './action-queue.ts'
 
 export interface ExecutorOptions {
   readonly system?: AgentSystem

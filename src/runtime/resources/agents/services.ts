@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { endedOf, notInstalled } from './ended.ts'
 import { codes, type Ended, type Operation } from './operation.ts'
-import type { Places } from './places.ts'
+import type { Places } from './paths.ts'
 import { type Leash, runProgram } from './program.ts'
 import { runSystemd } from './systemd.ts'
 

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { endedOf, notInstalled, unimplemented } from './ended.ts'
 import { codes, type Ended, type Operation, statuses } from './operation.ts'
 import { pause } from './pause.ts'
-import type { Places } from './places.ts'
+import type { Places } from './paths.ts'
 import { type Leash, type Outcome, runProgram } from './program.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */

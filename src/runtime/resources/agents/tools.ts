@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { memoised } from '../../../policy/lookup.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
-import { findIn } from './places.ts'
+import { findIn } from './paths.ts'
 
 /** Matches the tools that Muster lacks, and tools that are called by their absolute path under /usr/sbin. */
 const tools =

@@ -3,7 +3,7 @@ import { hostname, tmpdir, userInfo } from 'node:os'
 import path from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { makeTrustedFolder } from '../../../os/trust.ts'
-import { isOver } from './lives.ts'
+import { isOver } from './process-identity.ts'
 
 /**
  * The resource agent `ocf:muster:Trial`: a dummy resource that only records whether it is running, and when it started and stopped. It

@@ -4,7 +4,7 @@ import { endedOf } from '../agents/ended.ts'
 import { type AgentSystem, type Leash, runProgram } from '../agents/program.ts'
 import { systemPath } from '../agents/run.ts'
 import { realAgents } from '../agents/system.ts'
-import { limited } from '../limited.ts'
+import { limited } from '../concurrency-limit.ts'
 import type { Alert } from './configured.ts'
 import type { AlertEvent } from './events.ts'
 

@@ -10,7 +10,7 @@ import { configureNode } from '../../../control/configure.ts'
 import { controlPath, openControl } from '../../../control/control.ts'
 import { whyMissing } from '../../agents/missing.ts'
 import type { Ended, Operation } from '../../agents/operation.ts'
-import { findIn } from '../../agents/places.ts'
+import { findIn } from '../../agents/paths.ts'
 import { clusterOf } from '../../cluster.ts'
 import { createResources, type Resources } from '../../resources.ts'
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { Readable } from 'node:stream'
 import { expect, test } from 'vitest'
-import { keepOutput, largest } from './kept-output.ts'
+import { keepOutput, largest } from './output-capture.ts'
 
 test('an endless stream is read at a limited rate', async () => {
   const began = performance.now()

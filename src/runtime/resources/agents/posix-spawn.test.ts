@@ -4,7 +4,7 @@ import { built } from '../../../testing/muster.ts'
 
 // In a process of its own, since tests run in threads.
 const program = `
-import { spawnLightly } from ${JSON.stringify(built('src/runtime/resources/agents/light-spawn.js'))}
+import { spawnLightly } from ${JSON.stringify(built('src/runtime/resources/agents/posix-spawn.js'))}
 const alive = setTimeout(() => {}, 60_000)
 const run = (script, env = {}, file = '/bin/sh') => new Promise(resolve => {
   const child = spawnLightly(file, ['-c', script], env, [1, 1])

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { limited } from './limited.ts'
+import { limited } from './concurrency-limit.ts'
 
 /** Tasks that the test completes on demand. */
 function works(count: number) {
