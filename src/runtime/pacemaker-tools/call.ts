@@ -13,7 +13,7 @@ export type Answer = Output & { readonly absent?: boolean }
 type Request = { readonly tool: ToolName; readonly [field: string]: unknown }
 
 /** A longer `CIB_file` would block the node's event loop and delay the token, so this process evaluates it. */
-const longestSent = 256 * 1024
+const maxSentLength = 256 * 1024
 const attempts = 50
 /** After this time without an answer the client probes the node. The probe has the same timeout. */
 const silenceMs = 30_000
@@ -30,7 +30,7 @@ export async function call(socket: string, tool: ToolName, args: readonly string
   } catch (error) {
     return failure(tool, exit.noSuchObject, `cannot read CIB_file: ${(error as Error).message}`)
   }
-  const answer = cib.length > longestSent ? undefined : await ask(socket, { ...request, cib })
+  const answer = cib.length > maxSentLength ? undefined : await ask(socket, { ...request, cib })
   if (answer && answer.code !== exit.notConnected) return answer
   const { fileTarget, runTool } = await import('./run-tool.ts')
   return runTool(request, fileTarget(cib, Math.floor(Date.now() / 1000)))

@@ -11,16 +11,16 @@ const { CIB_file, CIB_shadow, CIB_user: user, OCF_RESOURCE_INSTANCE: instance } 
 /** As in `call.ts`. */
 const silenceMs = 30_000
 
-if (CIB_file || CIB_shadow || Buffer.byteLength(socketPath) > 107) void general()
-else plain()
+if (CIB_file || CIB_shadow || Buffer.byteLength(socketPath) > 107) void generalPath()
+else fastPath()
 
-async function general(): Promise<void> {
+async function generalPath(): Promise<void> {
   const { call, finish } = await import('./call.ts')
   finish(await call(socketPath, tool, args))
 }
 
-/** The fast path. It falls back to `general` if the node has not run the call. The node has already verified the socket's path. */
-function plain(): void {
+/** The fast path. It falls back to `generalPath` if the node has not run the call. The node has already verified the socket's path. */
+function fastPath(): void {
   const socket = process.getBuiltinModule('node:net').createConnection(socketPath).setEncoding('utf8')
   let text = ''
   socket.on('data', (more: string) => {
@@ -38,7 +38,7 @@ function plain(): void {
   socket.on('close', () => {
     clearInterval(timer)
     const { code, stdout, stderr, reads } = (text.endsWith('\n') ? JSON.parse(text) : {}) as Partial<Output>
-    if (code === undefined || reads !== undefined) return void general()
+    if (code === undefined || reads !== undefined) return void generalPath()
     process.exitCode = code
     if (stdout) process.stdout.on('error', () => process.exit(1)).write(stdout)
     if (stderr) process.stderr.write(stderr)

@@ -98,14 +98,14 @@ async function cleanUp(
 }
 
 function locate(resource: string, flags: Flags, target: Target): string | Output {
-  const places = instancesOf(target.withStatus(), resource).flatMap(({ instance, nodes }) =>
+  const lines = instancesOf(target.withStatus(), resource).flatMap(({ instance, nodes }) =>
     nodes.map(node =>
       'quiet' in flags
         ? `${node}\n`
         : `resource ${resource} is running on: ${node}${instance.role === promotedRole ? ' Promoted' : ''}\n`,
     ),
   )
-  if (places.length > 0) return [...new Set(places)].join('')
+  if (lines.length > 0) return [...new Set(lines)].join('')
   return { code: exit.ok, stdout: '', stderr: `resource ${resource} is NOT running\n` }
 }
 

@@ -12,7 +12,7 @@ export interface FailedAction {
   readonly code: number
   readonly result: string
   /** The execution status, such as `Timed Out`. Undefined if the agent exited normally. */
-  readonly obstacle: string | undefined
+  readonly executionStatus: string | undefined
   readonly reason: string
   readonly call: string
   readonly at: number
@@ -30,9 +30,9 @@ const results = [
   ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
   ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
 ]
-const obstacles: Readonly<Record<string, string>> = { 1: 'Cancelled', 2: 'Timed Out', 4: 'Error', 7: 'Not installed' }
+const executionStatuses: Readonly<Record<string, string>> = { 1: 'Cancelled', 2: 'Timed Out', 4: 'Error', 7: 'Not installed' }
 /** Exit codes that do not make a probe a failed action. The resource list shows the last two. */
-const findings = [0, 7, 8, 2, 5]
+const probeResults = [0, 7, 8, 2, 5]
 
 /** The last failure of each resource on each online node. */
 export function failedActions(status: Status): readonly FailedAction[] {
@@ -40,13 +40,13 @@ export function failedActions(status: Status): readonly FailedAction[] {
     select(state, '//lrm_resource').flatMap(({ attributes: { id: resource = '' }, children }) =>
       children.flatMap(({ attributes: a }): FailedAction[] => {
         const [code, interval, task] = [Number(a['rc-code']), Number(a.interval), a.operation ?? '']
-        const isFinding = task === 'monitor' && interval === 0 && findings.includes(code)
-        if (!a.id?.endsWith('_last_failure_0') || isFinding) return []
+        const isProbeResult = task === 'monitor' && interval === 0 && probeResults.includes(code)
+        if (!a.id?.endsWith('_last_failure_0') || isProbeResult) return []
         return [
           {
             ...{ resource, node: state.attributes.uname ?? '', task, interval, code, call: a['call-id'] ?? '0' },
             result: results[code] ?? 'unknown',
-            obstacle: a['op-status'] === '0' ? undefined : (obstacles[a['op-status'] ?? ''] ?? 'Error'),
+            executionStatus: a['op-status'] === '0' ? undefined : (executionStatuses[a['op-status'] ?? ''] ?? 'Error'),
             reason: a['exit-reason'] ?? '',
             at: Number(a['last-rc-change'] ?? 0),
           },

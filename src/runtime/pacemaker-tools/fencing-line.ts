@@ -2,7 +2,7 @@ import type { FencingEvent } from '../resources/fence-history.ts'
 
 /** As stonith_admin: `reboot of op3 successful: delegate=op1, client=operator, origin=op1, completed='2026-12-25 18:22:37Z'`. */
 export function historyLine(event: FencingEvent, verbose: boolean): string {
-  const { subject, result, delegate, client, origin, time } = wordsOf(event)
+  const { subject, result, delegate, client, origin, time } = fieldsOf(event)
   const details = [
     delegate && `delegate=${delegate}`,
     `client=${client}`,
@@ -14,7 +14,7 @@ export function historyLine(event: FencingEvent, verbose: boolean): string {
 
 /** As crm_mon: `reboot of op3 by op1 for operator@op1 successful at 2026-12-25 18:22:37Z`. */
 export function statusLine(event: FencingEvent): string {
-  const { subject, result, delegate, client, origin, time } = wordsOf(event)
+  const { subject, result, delegate, client, origin, time } = fieldsOf(event)
   return [subject, delegate && `by ${delegate}`, `for ${client}@${origin}`, result, time && `at ${time}`]
     .filter(Boolean)
     .join(' ')
@@ -22,7 +22,7 @@ export function statusLine(event: FencingEvent): string {
 
 const actions: Readonly<Record<string, string>> = { off: 'turning off', on: 'unfencing' }
 
-function wordsOf({ action, target, status, executor, origin, at, via }: FencingEvent) {
+function fieldsOf({ action, target, status, executor, origin, at, via }: FencingEvent) {
   return {
     subject: `${actions[action] ?? action} of ${target}`,
     result: status === 'success' ? 'successful' : status,

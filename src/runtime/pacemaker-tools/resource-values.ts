@@ -4,7 +4,7 @@ import { type Document, documentOf } from '../../policy/document.ts'
 import { type Pair, type ValueSet, withValue } from '../../policy/edits/values.ts'
 import { textsOf } from '../../policy/parameters.ts'
 import { type Configured, resourcesOf } from '../../policy/resources.ts'
-import { changeBy } from '../resources/operator/edits.ts'
+import { asChange } from '../resources/operator/edits.ts'
 import { exit, ToolError } from './exit.ts'
 import type { Output, Target } from './tool.ts'
 
@@ -61,7 +61,7 @@ export async function setValue(
     )[0]
   const before = stored()
   const summary = `${value === null ? 'delete' : 'set'} ${name} of ${resource}`
-  await target.cluster().edit({ summary, change: changeBy(root => withValue(root, resource, kind, { name, value })) })
+  await target.cluster().edit({ summary, change: asChange(root => withValue(root, resource, kind, { name, value })) })
   const after = stored()
   if (!after) return before ? `Deleted '${resource}' option: id=${before.id} name=${name}\n` : ''
   return `Set '${resource}' option: id=${after.id}${before ? '' : ` set=${after.set}`} name=${name} value=${value}\n`

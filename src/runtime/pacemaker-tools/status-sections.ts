@@ -40,7 +40,7 @@ function shownPrimitives(status: Status): readonly Resource[] {
   return allPrimitives(status.work).flatMap(id => (isShown(status, id) ? [resourceAt(status.work, id)] : []))
 }
 
-function failureOf({ resource, node, task, interval, code, result, obstacle, reason, call, at }: FailedAction): Tag {
+function failureOf({ resource, node, task, interval, code, result, executionStatus, reason, call, at }: FailedAction): Tag {
   return tag('failure', {
     ...{
       op_key: `${resource}_${task}_${interval}`,
@@ -50,7 +50,7 @@ function failureOf({ resource, node, task, interval, code, result, obstacle, rea
       exitcode: code,
       call,
     },
-    status: obstacle ?? 'complete',
+    status: executionStatus ?? 'complete',
     'last-rc-change': `${new Date(at * 1000).toISOString().slice(0, 19).replace('T', ' ')}Z`,
     ...{ queued: 0, exec: 0, interval, task },
   })
@@ -129,7 +129,7 @@ function primitive(display: Display, id: number): Tag {
   const entry = work.cib.resources.at(resource.entry)
   const task = pendingTask(display, resource)
   const replica = role === started && resourceAt(work, topOf(work, id)).promotable
-  const places = resource.active.items.map(host =>
+  const locations = resource.active.items.map(host =>
     element('node', { name: input.nodes[host]?.name, id: input.nodes[host]?.id, cached: hostAt(work, host).online }),
   )
   const attributes = {
@@ -139,10 +139,10 @@ function primitive(display: Display, id: number): Tag {
     target_role: targetRole(resource),
     ...{ active: active(work, resource), orphaned: resource.removed, blocked, managed, failed },
     failure_ignored: resource.ignoresFailures,
-    nodes_running_on: places.length,
+    nodes_running_on: locations.length,
     pending: task === 'monitor' ? 'Monitoring' : undefined,
   }
-  return element('resource', attributes, places)
+  return element('resource', attributes, locations)
 }
 
 /** The scheduler stores values in lower case, and crm_mon capitalises them. */

@@ -90,12 +90,12 @@ function failCountItems(status: Status): readonly Item[] {
   return [...grouped(lines)].map(([node, items]) => ({ heading: `Node: ${node}`, items }))
 }
 
-function failureLine({ resource, node, task, interval, result, obstacle, reason, at }: FailedAction): string {
+function failureLine({ resource, node, task, interval, result, executionStatus, reason, at }: FailedAction): string {
   const action = interval > 0 ? `${intervalText(interval)}-interval ${task}` : task === 'monitor' ? 'probe' : task
   const outcome =
-    obstacle === undefined
+    executionStatus === undefined
       ? `returned '${result}'${remarks(reason)}`
-      : `could not be executed (${[obstacle, reason].filter(Boolean).join(': ')})`
+      : `could not be executed (${[executionStatus, reason].filter(Boolean).join(': ')})`
   return `${resource} ${action} on ${node} ${outcome} at ${timeText(at)}`
 }
 
@@ -103,11 +103,11 @@ function failureLine({ resource, node, task, interval, result, obstacle, reason,
 function fencingSections({ fencing, events }: TextOptions): readonly (readonly [string, readonly Item[]])[] {
   if (fencing === 0) return []
   const newest = events.toReversed()
-  const isOvertaken = (event: FencingEvent, at: number): boolean =>
+  const isSuperseded = (event: FencingEvent, at: number): boolean =>
     newest.slice(0, at).some(one => one.target === event.target && one.status !== 'pending')
   const lines = (wanted: (event: FencingEvent, at: number) => boolean) => newest.filter(wanted).map(statusLine)
   return [
-    ['Failed Fencing Actions', lines((one, at) => one.status === 'failed' && (fencing === 3 || !isOvertaken(one, at)))],
+    ['Failed Fencing Actions', lines((one, at) => one.status === 'failed' && (fencing === 3 || !isSuperseded(one, at)))],
     fencing === 1
       ? ['Pending Fencing Actions', lines(one => one.status === 'pending')]
       : ['Fencing History', lines(one => one.status !== 'failed')],

@@ -9,15 +9,15 @@ interface Step {
   readonly tests: (readonly [name: string, value: string | undefined])[]
 }
 
-const longest = 1024
+const maxLength = 1024
 
 /**
  * Returns the distinct elements that match a path such as `//a[@b='c' and @d]/e/..`. Queries run in the daemon and delay the token, so
  * only the subset of XPath that needs one pass over the tree is supported.
  */
 export function select(root: Element, xpath: string): readonly Element[] {
-  if (xpath.length > longest) throw new ToolError(exit.usage, `the XPath is longer than ${longest} characters`)
-  const [, path = '', ups = ''] = /^(.*?)((?:\/\.\.)*)$/s.exec(xpath) ?? []
+  if (xpath.length > maxLength) throw new ToolError(exit.usage, `the XPath is longer than ${maxLength} characters`)
+  const [, path = '', parentSteps = ''] = /^(.*?)((?:\/\.\.)*)$/s.exec(xpath) ?? []
   const steps = stepsOf(path)
   const found = new Set<Element>()
   const lineage: Element[] = []
@@ -29,7 +29,7 @@ export function select(root: Element, xpath: string): readonly Element[] {
       if (matches(element, step)) below.add(at + 1)
     }
     lineage.push(element)
-    const match = below.delete(steps.length) && lineage.at(-1 - ups.length / '/..'.length)
+    const match = below.delete(steps.length) && lineage.at(-1 - parentSteps.length / '/..'.length)
     if (match) found.add(match)
     if (below.size > 0) for (const child of element.children) if (isElement(child)) visit(child, below)
     lineage.pop()

@@ -71,7 +71,7 @@ export function clusterOf(
     const why = whyNoSatellite(one, members, admission)
     return why === undefined ? [] : [at(one.at, admission.stored ? 'warning' : 'error', 'CB006', `${one.name}: ${why}`)]
   })
-  const diagnostics = [...found, ...misplaced.slice(0, mostFindings), ...unsupportedIn(given, at, admission)]
+  const diagnostics = [...found, ...misplaced.slice(0, maxFindings), ...unsupportedIn(given, at, admission)]
   if (diagnostics.some(one => one.severity === 'error')) return { cluster: undefined, diagnostics }
   const root = withoutSecrets(withMembers(withoutRemotes(given).root, members))
   const refused = (code: string, message: string) => {
@@ -94,9 +94,9 @@ export function clusterOf(
   })
   const cluster = rec({ source: text, cib: input.cib, hosts: mapOf(hosts) }) as Cluster
   const size = textOf(ClusterShape, cluster).length
-  if (size <= largest) return { cluster, diagnostics }
+  if (size <= maxCompiledBytes) return { cluster, diagnostics }
   const mib = (bytes: number) => `${Math.ceil(bytes / 2 ** 20)} MiB`
-  const message = `this CIB takes ${mib(size)} with what is compiled from it, and nodes take at most ${mib(largest)}`
+  const message = `this CIB takes ${mib(size)} with what is compiled from it, and nodes take at most ${mib(maxCompiledBytes)}`
   return refused('CB007', message)
 }
 
@@ -110,10 +110,10 @@ function whyNoSatellite({ id, name }: Member, members: readonly Member[], { isLi
 }
 
 /** Limits the compiled size, since resource sets and patterns can expand a short text greatly. About 25,000 resources fit. */
-const largest = 16 * 2 ** 20
+const maxCompiledBytes = 16 * 2 ** 20
 
 /** The limit applies to each severity separately. */
-const mostFindings = 100
+const maxFindings = 100
 
 function unsupportedIn(
   root: Element,
@@ -126,7 +126,7 @@ function unsupportedIn(
   return [true, false].flatMap(unsafe =>
     all
       .filter(one => one.unsafe === unsafe)
-      .slice(0, mostFindings)
+      .slice(0, maxFindings)
       .map(one => at(one.at, unsafe && !stored ? 'error' : 'warning', unsafe ? 'CB006' : 'CB012', one.message)),
   )
 }
@@ -151,7 +151,7 @@ function withoutSecrets(root: Element): Element {
 }
 
 /** Attributes of the root element that record the state of the cluster that wrote the file. */
-const ofItsState = ['have-quorum', 'dc-uuid', 'execution-date']
+const stateAttributes = ['have-quorum', 'dc-uuid', 'execution-date']
 
 function withMembers(root: Element, members: readonly Member[]): Element {
   const configuration = within(root, 'configuration') as Element
@@ -165,6 +165,6 @@ function withMembers(root: Element, members: readonly Member[]): Element {
     }))
   const all = { name: 'nodes', attributes: {}, line, column, children: [...(nodes?.children ?? []), ...added] }
   const others = configuration.children.filter(one => one !== nodes)
-  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !ofItsState.includes(name)))
+  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !stateAttributes.includes(name)))
   return { ...root, attributes, children: [{ ...configuration, children: [all, ...others] }] }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { limited } from './concurrency-limit.ts'
+import { limitConcurrency } from './concurrency-limit.ts'
 
 /** Tasks that the test completes on demand. */
 function works(count: number) {
@@ -16,8 +16,8 @@ function works(count: number) {
 
 test('tasks beyond the limit wait in order of arrival', async () => {
   const { all, begun, end } = works(5)
-  const inPlace = limited(2)
-  const done = all.map(inPlace)
+  const withSlot = limitConcurrency(2)
+  const done = all.map(withSlot)
   expect(begun).toEqual([0, 1])
   end(1)
   expect(await done[1]).toBe(1)
@@ -30,14 +30,14 @@ test('tasks beyond the limit wait in order of arrival', async () => {
   expect(await Promise.all(done)).toEqual([0, 1, 2, 3, 4])
   // All slots are free again.
   const more = works(3)
-  for (const one of more.all) void inPlace(one)
+  for (const one of more.all) void withSlot(one)
   expect(more.begun).toEqual([0, 1])
 })
 
 test('a task that fails releases its slot', async () => {
-  const inPlace = limited(1)
-  const bad = inPlace(() => Promise.reject(new Error('oh')))
-  const good = inPlace(async () => 'done')
+  const withSlot = limitConcurrency(1)
+  const bad = withSlot(() => Promise.reject(new Error('oh')))
+  const good = withSlot(async () => 'done')
   await expect(bad).rejects.toThrow('oh')
   expect(await good).toBe('done')
 })

@@ -1,9 +1,9 @@
 /** A semaphore: runs at most `max` tasks at once, and queues the others in order of arrival. */
-export function limited(most: number): <T>(work: () => Promise<T>) => Promise<T> {
+export function limitConcurrency(max: number): <T>(work: () => Promise<T>) => Promise<T> {
   const waiting: (() => void)[] = []
   let busy = 0
   return async work => {
-    if (busy >= most) await new Promise<void>(resolve => waiting.push(resolve))
+    if (busy >= max) await new Promise<void>(resolve => waiting.push(resolve))
     else busy++
     try {
       return await work()

@@ -29,7 +29,7 @@ const nodeWith = (initial: Cluster) => (configureNode(stack, 1, { Controller: { 
 /** The controller of node 1, on a ring with node 2, which the test simulates. */
 function stage(initial: Cluster, kept?: NodeState) {
   const node = nodeWith(initial)
-  const said: Named[] = []
+  const emitted: Named[] = []
   let { state } = nodeStep(node, initialState(node, kept), { kind: 'start' })
   let seq = 0
   const now = () => state[0] as unknown as ControllerState
@@ -37,7 +37,7 @@ function stage(initial: Cluster, kept?: NodeState) {
     const step = nodeStep(node, state, { kind: 'signal', signal: rec({ kind, ...fields }) }, {})
     state = step.state
     const signals = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
-    said.push(...signals)
+    emitted.push(...signals)
     for (const one of signals) if (one.kind === 'Announce') hear('Announced', { word: (one as Announce).word, from: 1 })
   }
   const other = (kind: string, fields: Fields) => hear('Announced', { word: rec({ kind, ...fields }), from: 2 })
@@ -70,7 +70,7 @@ function stage(initial: Cluster, kept?: NodeState) {
     work()
   }
   form(1, 2)
-  const all = (kind: string) => said.filter(one => one.kind === kind)
+  const all = (kind: string) => emitted.filter(one => one.kind === kind)
   return { hear, other, form, work, all, now, status: () => resourcesStatus(node, state) }
 }
 

@@ -9,11 +9,11 @@ import { limitationNotes } from './unsupported.ts'
 const changes: readonly string[] = ['Loaded', 'Synchronized', 'Reconfigured']
 
 /** A size of the encrypted text. A larger CIB is copied only at the next minute tick or at shutdown, which keeps changes cheap. */
-const largestAtOnce = 64 * 2 ** 10
+const maxEagerCopyBytes = 64 * 2 ** 10
 
 const tokenRoundMs = 50
 
-const withoutPlace = (note: string): string => note.replace(/:\d+:\d+/, '')
+const withoutPosition = (note: string): string => note.replace(/:\d+:\d+/, '')
 
 /**
  * Logs the unsupported features that are new in each CIB, and copies its XML to the state folder for the operator, since the state file
@@ -35,9 +35,9 @@ export function currentCib(folder: string, { cluster, system, log }: Surrounding
     if (last === cluster().source) return
     last = cluster().source
     const notes = limitationNotes(cluster())
-    for (const note of notes) if (!logged.has(withoutPlace(note))) log('cib', note)
-    logged = new Set(notes.map(withoutPlace))
-    if (written === undefined || Math.min(last.length, written.length) <= largestAtOnce) write()
+    for (const note of notes) if (!logged.has(withoutPosition(note))) log('cib', note)
+    logged = new Set(notes.map(withoutPosition))
+    if (written === undefined || Math.min(last.length, written.length) <= maxEagerCopyBytes) write()
   }
 
   function flush(): void {

@@ -11,7 +11,7 @@ import { rejectionsOf } from '../../policy/why/comparison.ts'
 import { endedText } from './words.ts'
 
 /** Limits the log lines of one transition, since the token waits while they are formatted. */
-const mostExplained = 50
+const maxExplained = 50
 const changing: readonly Task[] = ['Start', 'Stop', 'Promote', 'Demote', 'MigrateFrom']
 
 /** Log lines for the decisions of a transition, with their reasons and the failures that caused them. */
@@ -27,7 +27,7 @@ export function decisionLines({ transition: { work, synapses }, host }: Planned)
   ].filter(id => resourceAt(work, id).sort === 'Primitive')
   // Active resources come first, since a plain start needs the least explanation.
   const isNew = (id: number): number => Number(resourceAt(work, id).active.size === 0)
-  const explained = changed.sort((a, b) => isNew(a) - isNew(b) || a - b).slice(0, mostExplained)
+  const explained = changed.sort((a, b) => isNew(a) - isNew(b) || a - b).slice(0, maxExplained)
   const more = changed.length - explained.length
   return [
     ...explained.flatMap(id => failureLines(work, id, host)),

@@ -11,8 +11,8 @@ import type { Surroundings } from './surroundings.ts'
  * Records the resources that a clean shutdown leaves active, for the ticket member on this machine. Without the record, that member
  * assumes that resources are active, so a failed write is safe. The previous record is renamed before any resource can start.
  */
-export function departureRecorder(folder: string, controller: () => ControllerState, around: Surroundings): Listener {
-  const { system, here, log } = around
+export function departureRecorder(folder: string, controller: () => ControllerState, context: Surroundings): Listener {
+  const { system, here, log } = context
   const file = path.join(folder, departureFile)
   if (system.files.size(file) !== undefined) {
     // A rename needs no free space. The node's first stored state syncs the folder.

@@ -76,13 +76,13 @@ export function fenceRequests(
     return true
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     DateEvent: signal =>
       hear(rec({ kind: 'EventDated', event: rec({ ...(signal as DateEvent).event, at: clock.wall() }) })),
     FenceAnswer: signal => waiting.get((signal as FenceAnswer).node)?.((signal as FenceAnswer).outcome),
   }
   return {
-    hears: kind => hearers[kind],
+    hears: kind => signalHandlers[kind],
     requests: {
       fence: ({ node, action = 'reboot' }) => fence(node, action),
       'fence-history': () => ({ events: fenceHistoryOf(node, state()) }),

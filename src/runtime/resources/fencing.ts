@@ -63,7 +63,7 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
     hear(rec({ kind: 'Shot', device, node: id, done }))
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     FencingWanted: signal => {
       const { name, delay, barred } = (signal as FencingWanted).request
       if (delay > 0) log('fencing', `fencing of ${name} waits ${delay / 1000} s: priority-fencing-delay`)
@@ -107,7 +107,7 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
       log('fencing', `the operator on ${nameOf(from)} requests fencing (${order.action}) of ${nameOf(order.node)}`)
     },
   }
-  return { hears: kind => hearers[kind] }
+  return { hears: kind => signalHandlers[kind] }
 }
 
 const metadataTimeout = 10_000

@@ -12,17 +12,17 @@ const call = { resource: 'web', parameters: new Map([['ip', '1']]), meta: new Ma
 const probe = job('web', 'monitor', { expected: 7 })
 
 function daemon(disk: { text?: string }, cluster = first) {
-  const heard: Inherited[] = []
+  const inputs: Inherited[] = []
   const files = {
     ...{ size: () => disk.text?.length, read: () => disk.text, rename: () => {}, syncFolder: () => {} },
     write: (_: string, text: string) => Object.assign(disk, { text }),
   }
   const made = inheritance('state', {
-    ...{ cluster: () => cluster, here: () => 0, log: () => {}, hear: (signal: Inherited) => heard.push(signal) },
+    ...{ cluster: () => cluster, here: () => 0, log: () => {}, hear: (signal: Inherited) => inputs.push(signal) },
     system: { files, clock: { after: () => () => {} } },
   } as unknown as Surroundings)
   made.announce()
-  return { ...made, probes: heard.flatMap(one => [...one.probes]) }
+  return { ...made, probes: inputs.flatMap(one => [...one.probes]) }
 }
 
 test('the next daemon probes a resource with the parameters of its start, until it was stopped', () => {

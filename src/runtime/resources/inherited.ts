@@ -33,11 +33,11 @@ interface Entry {
 
 /** Writes are delayed by this time, or by 1 ms for each entry if that is longer, so that a burst of starts causes few of them. */
 const coalescingMs = 200
-const largest = 16 * 1024 * 1024
+const maxBytes = 16 * 1024 * 1024
 
-export function inheritance(folder: string, around: Surroundings): Inheritance {
-  const { cluster, here } = around
-  return inheritanceOf(folder, around, ({ name }) => JSON.stringify([...parametersOf(cluster(), here(), name)].sort()))
+export function inheritance(folder: string, context: Surroundings): Inheritance {
+  const { cluster, here } = context
+  return inheritanceOf(folder, context, ({ name }) => JSON.stringify([...parametersOf(cluster(), here(), name)].sort()))
 }
 
 /** `configuredNow` is a text that changes with the parameters of the resource. */
@@ -55,7 +55,7 @@ export function inheritanceOf(
     try {
       const size = system.files.size(file)
       if (size === undefined) return []
-      if (size > largest) throw new RangeError('too large')
+      if (size > maxBytes) throw new RangeError('too large')
       return (JSON.parse(system.files.read(file)) as Record<string, Json>[]).map(entryOf)
     } catch {
       // The error is not logged, because it could quote secret parameters.

@@ -15,7 +15,7 @@ const cluster = clusterIn(cib(trial('web')))
 
 /** Recurring monitors hang, and all other actions print the given output. */
 function stage(output = '') {
-  const [asked, heard]: [Operation[], Named[]] = [[], []]
+  const [asked, inputs]: [Operation[], Named[]] = [[], []]
   const executor = {
     run: operation => {
       asked.push(operation)
@@ -28,22 +28,22 @@ function stage(output = '') {
     cluster: () => cluster,
     here: () => 0,
     executor,
-    hear: one => heard.push(one),
+    hear: one => inputs.push(one),
     log: () => undefined,
   })
   const run = (what: Job, notice: Value = null) => {
     hears('Run')?.(rec({ kind: 'Run', job: what, notice }))
     return rest()
   }
-  return { asked, heard, run }
+  return { asked, inputs, run }
 }
 
 test('hanging monitors in all slots do not block a stop, and a queued monitor is cancelled', async () => {
-  const { run, heard } = stage()
+  const { run, inputs } = stage()
   for (let i = 0; i < 2 * availableParallelism(); i++) await run(job(`other-${i}`, 'monitor', { interval: 1 }))
   await run(job('web', 'monitor', { interval: 1 }))
   await run(job('web', 'stop'))
-  expect(heard).toMatchObject([
+  expect(inputs).toMatchObject([
     { job: { name: 'web', task: 'monitor' }, ending: { status: 1 } },
     { job: { task: 'stop' }, ending: { status: 0 } },
   ])
@@ -54,9 +54,9 @@ test.each([
   ['<!-- <parameters><parameter name="settling_stop"/></parameters> -->', ['Ended']],
   ['<broken', ['Ended']],
 ])('an agent with %s in its metadata is asked for it once', async (inside, signals) => {
-  const { run, heard, asked } = stage(`<!DOCTYPE resource-agent SYSTEM "x"><resource-agent>${inside}</resource-agent>`)
+  const { run, inputs, asked } = stage(`<!DOCTYPE resource-agent SYSTEM "x"><resource-agent>${inside}</resource-agent>`)
   for (const left of [2, null]) await run(job('web', 'stop'), rec({ planned: 'Local', left }))
-  expect(heard.map(one => one.kind)).toEqual([...signals, ...signals])
+  expect(inputs.map(one => one.kind)).toEqual([...signals, ...signals])
   expect(asked.map(({ task, meta }) => [task, meta.get('start_planned'), meta.get('recoveries_left')].join())).toEqual([
     'stop,local,2',
     'meta-data,,',

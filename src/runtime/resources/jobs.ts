@@ -18,13 +18,13 @@ export interface Jobs extends Listener {
 }
 
 /** Limits the exit reason that every member stores. The local log has the full text. */
-const longestReason = 256
+const maxReasonLength = 256
 
 /** Runs the jobs of a ring node, and reports their results to the controller. */
-export function jobs(around: Surroundings, inherited?: Inheritance): Jobs {
-  const { cluster, here, hear } = around
+export function jobs(context: Surroundings, inherited?: Inheritance): Jobs {
+  const { cluster, here, hear } = context
   const calls = createCalls(cluster, here)
-  const { metadataOf, ...runner } = jobRunner(around, calls, inherited, 'settles')
+  const { metadataOf, ...runner } = jobRunner(context, calls, inherited, 'settles')
 
   async function canReload(instance: Instance): Promise<boolean> {
     const drift = calls.driftOf(instance)
@@ -38,7 +38,7 @@ export function jobs(around: Surroundings, inherited?: Inheritance): Jobs {
     hear(rec({ kind: 'ParametersCompared', place, reloadable: setOf([...instances].filter((_, i) => answers[i])) }))
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     FirstCib: () => inherited?.announce(),
     Planned: signal => calls.planned(signal as Planned),
     Execute: signal => {
@@ -47,7 +47,7 @@ export function jobs(around: Surroundings, inherited?: Inheritance): Jobs {
     },
     CompareParameters: signal => void compare(signal as CompareParameters),
   }
-  return { ...together([{ hears: kind => hearers[kind] }, runner]), close: runner.close }
+  return { ...together([{ hears: kind => signalHandlers[kind] }, runner]), close: runner.close }
 }
 
 /** Runs the jobs of the machine `Executor`. With `never settles`, an agent that expects settling stops gets no notice of a local start. */
@@ -67,8 +67,8 @@ export function jobRunner(
   async function run({ job, notice }: Run): Promise<void> {
     const old = unplanned.delete(key(job)) ? inherited?.probeOf(job) : undefined
     const { operation: called, delay } = old ? { operation: old, delay: 0 } : calls.callOf(job, notice)
-    const unkept = stops === 'never settles' && notice?.planned === 'Local' && (await metadataOf(called)).settles
-    const operation = unkept ? withoutNotice(called) : called
+    const omitNotice = stops === 'never settles' && notice?.planned === 'Local' && (await metadataOf(called)).settles
+    const operation = omitNotice ? withoutNotice(called) : called
     inherited?.note(job, operation)
     const { resource, interval } = operation
     const [ended, settling] = await Promise.all([
@@ -87,19 +87,19 @@ export function jobRunner(
     }
     if (settling) hear(rec({ kind: 'Settles', job }))
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
-    const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, longestReason) : ''
+    const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, maxReasonLength) : ''
     hear(rec({ kind: 'Ended', job, ending: rec({ ...ending, reason }) }))
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Execute: signal => {
       const { job, action } = signal as Execute
       if (action < 0) unplanned.add(key(job))
-      if (isUrgent(job.task)) throttle.hurry(instanceOf(job))
+      if (isUrgent(job.task)) throttle.expedite(instanceOf(job))
     },
     Run: signal => void run(signal as Run),
   }
-  return { hears: kind => hearers[kind], close: throttle.close, metadataOf }
+  return { hears: kind => signalHandlers[kind], close: throttle.close, metadataOf }
 }
 
 function withoutNotice(stop: Operation): Operation {

@@ -93,8 +93,8 @@ function resourceSamples(work: Work_): Sample[] {
   const rows = allPrimitives(work).flatMap(id => {
     const resource = resourceAt(work, id)
     const { removed, blocked, failed, role, unique } = resource
-    const places = resource.active.items.map(host => hostAt(work, host).name)
-    if (removed && places.length === 0) return []
+    const nodeNames = resource.active.items.map(host => hostAt(work, host).name)
+    if (removed && nodeNames.length === 0) return []
     const parents = lineage(work, id).map(at => resourceAt(work, at))
     const [group, clone] = ['Group', 'Clone'].map(sort => parents.find(one => one.sort === sort))
     const entry = work.cib.resources.at(resource.entry)
@@ -112,7 +112,7 @@ function resourceSamples(work: Work_): Sample[] {
       failed,
       failure_ignored: resource.ignoresFailures,
     }
-    return (places.length > 0 ? places : ['']).map(node => [{ node, ...labels }, flags] as const)
+    return (nodeNames.length > 0 ? nodeNames : ['']).map(node => [{ node, ...labels }, flags] as const)
   })
   // Stopped instances of a clone have the same labels.
   return distinct(rows).flatMap(([labels, flags]) => flagSamples(labels, flags))

@@ -46,8 +46,8 @@ export function obstacleText(node: NodeId, obstacle: Obstacle): string {
 }
 
 /** Logs the changes that the machine `Nodelist` makes or defers. */
-export function nodelistNews(log: (text: string) => void): Listener {
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+export function nodelistLog(log: (text: string) => void): Listener {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Amend: signal => {
       const { added, removed } = signal as Amend
       for (const id of removed) log(`Node ${id} is removed from the CIB`)
@@ -55,5 +55,5 @@ export function nodelistNews(log: (text: string) => void): Listener {
     },
     Deferred: signal => log(obstacleText((signal as Deferred).node, (signal as Deferred).obstacle)),
   }
-  return { hears: kind => hearers[kind] }
+  return { hears: kind => signalHandlers[kind] }
 }

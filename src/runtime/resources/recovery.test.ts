@@ -9,7 +9,7 @@ const failure = `<lrm_rsc_op id="x_last_failure_0" operation="monitor" call-id="
  transition-key="2:1:0:x"/>`
 
 /** The notices of the stops on node a, where these resources run with these fail counts. */
-function told(counts: Readonly<Record<string, number>>, parts: Parts): string[] {
+function stopNotices(counts: Readonly<Record<string, number>>, parts: Parts): string[] {
   const all = Object.entries(counts)
   const history = all.map(([id, count]) => runs(id, count > 0 ? failure : '')).join('')
   const attributes = meta(
@@ -21,23 +21,23 @@ function told(counts: Readonly<Record<string, number>>, parts: Parts): string[] 
   return [...noticesOn(transitionOf(input.cib), 0)].map(([{ name }, { planned, left }]) => `${name} ${planned} ${left}`)
 }
 
-const limited = (id: string, threshold: number) => dummy(id, meta({ 'migration-threshold': `${threshold}` }))
+const withThreshold = (id: string, threshold: number) => dummy(id, meta({ 'migration-threshold': `${threshold}` }))
 const order = (first: string, then: string, kind = 'Mandatory') =>
   `<rsc_order id="${first}-${then}" first="${first}" then="${then}" kind="${kind}"/>`
 
 test.each([
-  [limited('p', 3), 2, 'p Local 1'],
-  [limited('p', 3), 7, 'p Nowhere 0'],
-  [limited('p', 0), 7, 'p Local 1000000'],
+  [withThreshold('p', 3), 2, 'p Local 1'],
+  [withThreshold('p', 3), 7, 'p Nowhere 0'],
+  [withThreshold('p', 0), 7, 'p Local 1000000'],
   [dummy('p'), 7, 'p Local 1000000'],
 ])('recoveries left are the threshold less the failures: %#', (resources, p, notice) => {
-  expect(told({ p }, { resources })).toEqual([notice])
+  expect(stopNotices({ p }, { resources })).toEqual([notice])
 })
 
 test('a dependent inherits the least of all causes, through orders and groups', () => {
-  const resources = `${limited('p', 3)}${limited('q', 9)}<group id="g">${dummy('r')}${dummy('s')}</group>${dummy('t')}`
+  const resources = `${withThreshold('p', 3)}${withThreshold('q', 9)}<group id="g">${dummy('r')}${dummy('s')}</group>${dummy('t')}`
   const constraints = order('p', 'g') + order('q', 'g') + order('s', 't')
-  expect(told({ p: 1, q: 1, r: 0, s: 0, t: 0 }, { resources, constraints })).toEqual([
+  expect(stopNotices({ p: 1, q: 1, r: 0, s: 0, t: 0 }, { resources, constraints })).toEqual([
     'p Local 2',
     'q Local 8',
     'r Local 2',
@@ -47,8 +47,8 @@ test('a dependent inherits the least of all causes, through orders and groups', 
 })
 
 test('nothing is inherited through an optional order, or from a later member', () => {
-  const resources = `<group id="g">${limited('p', 9)}${limited('q', 3)}</group>${limited('r', 6)}`
-  expect(told({ p: 1, q: 1, r: 1 }, { resources, constraints: order('q', 'r', 'Optional') })).toEqual([
+  const resources = `<group id="g">${withThreshold('p', 9)}${withThreshold('q', 3)}</group>${withThreshold('r', 6)}`
+  expect(stopNotices({ p: 1, q: 1, r: 1 }, { resources, constraints: order('q', 'r', 'Optional') })).toEqual([
     'p Local 8',
     'q Local 2',
     'r Local 5',
@@ -56,9 +56,9 @@ test('nothing is inherited through an optional order, or from a later member', (
 })
 
 test('members of a cloned group inherit', () => {
-  const resources = `<clone id="c"><group id="g">${limited('p', 2)}${dummy('q')}</group></clone>`
-  expect(told({ p: 1, q: 0 }, { resources })).toEqual(['p Local 1', 'q Local 1'])
-  expect(told({ p: 2, q: 0 }, { resources })).toEqual(['p Nowhere 0', 'q Nowhere 0'])
+  const resources = `<clone id="c"><group id="g">${withThreshold('p', 2)}${dummy('q')}</group></clone>`
+  expect(stopNotices({ p: 1, q: 0 }, { resources })).toEqual(['p Local 1', 'q Local 1'])
+  expect(stopNotices({ p: 2, q: 0 }, { resources })).toEqual(['p Nowhere 0', 'q Nowhere 0'])
 })
 
 test.each([

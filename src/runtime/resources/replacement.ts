@@ -10,7 +10,7 @@ import { admit, type Validation } from './admission.ts'
 import { entryIn, type Member } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { startParametersOf } from './operations.ts'
-import { writtenAlike } from './unchanged-resources.ts'
+import { unchangedResources } from './unchanged-resources.ts'
 
 export interface Replacement {
   readonly cluster: Cluster
@@ -62,7 +62,7 @@ function withTransient(cluster: Cluster, current: Cluster): Cluster {
 export function changedIn(
   before: Cluster,
   after: Cluster,
-  unchanged: ReadonlySet<string> = writtenAlike(before, after),
+  unchanged: ReadonlySet<string> = unchangedResources(before, after),
 ): SortedSet<string> {
   const nodes = before.hosts.keys.filter(id => after.hosts.has(id))
   const historiesOn = (id: number) => entryIn(before, id)?.peer?.histories.items ?? []

@@ -47,15 +47,15 @@ const timeoutMs = 15_000
 const unconfirmed = 'the request was not confirmed by all members, and may still take effect: check, and try again'
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
-export function createRequests({ node, state, members }: RequestsOptions, around: Surroundings): Requests {
-  const { cluster, hear, system } = around
+export function createRequests({ node, state, members }: RequestsOptions, context: Surroundings): Requests {
+  const { cluster, hear, system } = context
   const waiting = new Map<number, (done: boolean | 'stale') => void>()
   /** For each ticket, the last completed request and the ring on which it completed. */
   const ticketsDone = new Map<string, TicketSituation>()
   let count = 0
   const controller = () => machineState(node, state(), 'Controller') as ControllerState
   const nodes = () => membersFor(members(), controller())
-  const editor = createEditor({ node, state, members: nodes, revise: edit => order('Revise', { edit }) }, around)
+  const editor = createEditor({ node, state, members: nodes, revise: edit => order('Revise', { edit }) }, context)
 
   async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
     const [mixed] = versionNotes(node, state())

@@ -9,7 +9,7 @@ import { cib, clusterIn, job, members, trial } from './testing/cib.ts'
 
 /** The resource service of node 1, with a scripted executor. The test emits the signals of the machines. */
 function stage(text = cib(`<primitive id="power" class="stonith" type="fence_test"/>${trial('web')}`)) {
-  const heard: Named[] = []
+  const inputs: Named[] = []
   const logged: string[] = []
   const asked: (Operation | Fencing)[] = []
   const answers: { run: Ended; fence: Ended } = { run: { status: 0, code: 0 }, fence: { status: 0, code: 0 } }
@@ -22,7 +22,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
   const resources: Resources = createResources({
     ...{ node, members: () => members, state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState },
     ...{ folder: 'unused', stop: () => logged.push('stopped') },
-    hear: signal => heard.push(signal),
+    hear: signal => inputs.push(signal),
     executor: {
       run: async operation => {
         asked.push(operation)
@@ -36,12 +36,12 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     },
     log: (_, text) => logged.push(text),
   })
-  const says = (kind: string, fields: Readonly<Record<string, Value>>) =>
+  const emit = (kind: string, fields: Readonly<Record<string, Value>>) =>
     resources.hears(kind)?.(rec({ kind, ...fields }) as unknown as Named)
   const replace = (other: string) => {
     cluster = clusterIn(other)
   }
-  return { resources, heard, logged, asked, answers, replace, says, controller }
+  return { resources, inputs, logged, asked, answers, replace, emit, controller }
 }
 
 beforeEach(() => void vi.useFakeTimers({ now: 1_000_000 }))
@@ -50,12 +50,12 @@ const rest = () => vi.advanceTimersByTimeAsync(0)
 
 describe('the resource service', () => {
   test('runs a job, and reports its result and time to the controller', async () => {
-    const { says, asked, heard, logged } = stage()
+    const { emit, asked, inputs, logged } = stage()
     const start = job('web', 'start')
-    says('Run', { job: start, notice: null })
+    emit('Run', { job: start, notice: null })
     await rest()
     expect(asked).toMatchObject([{ resource: 'web', task: 'start', timeout: 5_000 }])
-    expect(heard).toEqual([
+    expect(inputs).toEqual([
       rec({ kind: 'Ended', job: start, ending: rec({ status: 0, code: 0, at: 1_000, reason: '' }) }),
     ])
     expect(logged).toEqual(['start of web done'])
@@ -63,10 +63,10 @@ describe('the resource service', () => {
   test('stops a resource with the parameters of its start, even if the CIB has changed', async () => {
     const named = (ip: string) =>
       cib(trial('web', `<instance_attributes id="a"><nvpair id="b" name="ip" value="${ip}"/></instance_attributes>`))
-    const { says, asked, replace, answers } = stage(named('1'))
+    const { emit, asked, replace, answers } = stage(named('1'))
     const ips = () => asked.map(one => ('parameters' in one ? one.parameters.get('ip') : undefined))
     const run = async (task: string) => {
-      says('Run', { job: job('web', task) })
+      emit('Run', { job: job('web', task) })
       await rest()
     }
     await run('start')
@@ -83,16 +83,16 @@ describe('the resource service', () => {
     expect(ips()).toEqual(['1', '1', '2', '1', '2', '2'])
   })
   test('fences a node, and logs the reason', async () => {
-    const { says, asked, heard, logged, answers } = stage()
+    const { emit, asked, inputs, logged, answers } = stage()
     const shot = { device: 'power', node: 2, name: 'beta', action: 'reboot', timeout: 9_000 }
-    says('Shoot', shot)
+    emit('Shoot', shot)
     await rest()
     answers.fence = { status: 0, code: 1, reason: 'no route' }
-    says('Shoot', shot)
+    emit('Shoot', shot)
     await rest()
     const target = { name: 'beta', id: 2 }
     expect(asked[0]).toMatchObject({ device: { resource: 'power', type: 'fence_test' }, target, timeout: 9_000 })
-    expect(heard).toMatchObject([
+    expect(inputs).toMatchObject([
       { kind: 'Shot', done: true },
       { kind: 'Shot', node: 2, done: false },
     ])
@@ -103,8 +103,8 @@ describe('the resource service', () => {
     ])
   })
   test('logs a fencing that has failed on every member', () => {
-    const { says, logged } = stage()
-    says('FencingFailed', { node: 2, action: 'reboot', fencers: List.of(1), retry: 10_000 })
+    const { emit, logged } = stage()
+    emit('FencingFailed', { node: 2, action: 'reboot', fencers: List.of(1), retry: 10_000 })
     expect(logged).toEqual(['Fencing of beta failed on alpha. Next attempt in 10 s'])
   })
 })
@@ -112,35 +112,35 @@ describe('the resource service', () => {
 describe('an order', () => {
   const confirm = { do: 'resources-confirm-fenced', node: 'beta' } as const
   test('is done when the ring has delivered it', async () => {
-    const { resources, heard, says } = stage()
+    const { resources, inputs, emit } = stage()
     const answer = resources.ask(confirm)
-    expect(heard).toEqual([rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
-    says('Answer', { id: 7, done: false })
-    says('Answer', { id: 1, done: true })
+    expect(inputs).toEqual([rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
+    emit('Answer', { id: 7, done: false })
+    emit('Answer', { id: 1, done: true })
     expect(await answer).toEqual({ done: true })
   })
   test('is refused without quorum', async () => {
-    const { resources, says } = stage()
+    const { resources, emit } = stage()
     const answer = resources.ask({ do: 'resources-ticket', ticket: 'shop', granted: true })
-    says('Answer', { id: 1, done: false })
+    emit('Answer', { id: 1, done: false })
     expect(await answer).toEqual({ error: 'this partition has no quorum' })
   })
   test('is withdrawn when no ring confirms it, with an unknown outcome', async () => {
-    const { resources, heard, controller } = stage()
+    const { resources, inputs, controller } = stage()
     controller.quorate = true
     const answer = resources.ask(confirm)
     await vi.advanceTimersByTimeAsync(15_000)
     expect(await answer).toEqual({ error: expect.stringContaining('may still take effect') })
-    expect(heard.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
+    expect(inputs.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
   })
   test('for an expired lease revokes the ticket, and is not repeated on the same ring', async () => {
-    const { resources, heard, says } = stage()
+    const { resources, inputs, emit } = stage()
     const request = { do: 'resources-ticket', ticket: 'shop', granted: true, until: -1 } as const
     const answer = resources.ask(request)
-    says('Answer', { id: 1, done: true })
+    emit('Answer', { id: 1, done: true })
     expect(await answer).toEqual({ done: true, stopped: false })
     await resources.ask(request)
-    expect(heard).toMatchObject([{ order: { kind: 'SetTicket', granted: false } }])
+    expect(inputs).toMatchObject([{ order: { kind: 'SetTicket', granted: false } }])
   })
   test.each([
     [{ ...confirm, node: 'delta' }, 'there is no node delta'],
@@ -151,38 +151,38 @@ describe('an order', () => {
     [{ do: 'resources-cleanup', resource: 'wbe' }, 'there is no resource wbe; there are power, web'],
     [{ do: 'resources-configure', cib: '<cib>\n<configuration>' }, '2:16: unclosed tag: configuration'],
   ] as const)('that is invalid is not sent: %j', async (request, error) => {
-    const { resources, heard } = stage()
+    const { resources, inputs } = stage()
     expect(await resources.ask(request)).toEqual({ error })
-    expect(heard).toEqual([])
+    expect(inputs).toEqual([])
   })
 })
 
 describe('a node that leaves', () => {
   test('waits until it is released', async () => {
-    const { resources, says } = stage()
+    const { resources, emit } = stage()
     let gone = false
     const retired = resources.shutdown?.(new Promise(() => {}))?.then(() => {
       gone = true
     })
-    says('Answer', { id: 1, done: true })
+    emit('Answer', { id: 1, done: true })
     await vi.advanceTimersByTimeAsync(3_600_000)
     expect(gone).toBe(false)
-    says('Released', {})
+    emit('Released', {})
     await retired
   })
   test('exits when it is released without a shutdown request', async () => {
-    const { says, logged } = stage()
-    says('Released', {})
+    const { emit, logged } = stage()
+    emit('Released', {})
     await rest()
     expect(logged).toEqual(['stopped'])
   })
 })
 
 test('the controller receives the time until the service is closed', async () => {
-  const { resources, heard, logged } = stage()
+  const { resources, inputs, logged } = stage()
   await vi.advanceTimersByTimeAsync(60_000)
-  expect(heard).toEqual([rec({ kind: 'Clock', now: 1_060 })])
+  expect(inputs).toEqual([rec({ kind: 'Clock', now: 1_060 })])
   await resources.close()
   await vi.advanceTimersByTimeAsync(600_000)
-  expect([heard.length, logged]).toEqual([1, ['closed']])
+  expect([inputs.length, logged]).toEqual([1, ['closed']])
 })

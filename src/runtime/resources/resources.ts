@@ -26,7 +26,7 @@ import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
 import { jobs } from './jobs.ts'
 import { machineState } from './machines.ts'
-import { nodelistNews } from './nodelist.ts'
+import { nodelistLog } from './nodelist.ts'
 import { operatorRequests } from './operator/service.ts'
 import { dispatching } from './remote/dispatch.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
@@ -51,7 +51,7 @@ export interface Resources extends Service {
 }
 
 /** Adds the requests of Pacemaker's tools to the service's own. */
-export type WithTools = (handlers: Handlers, editor: Editor, options: RequestsOptions, around: Surroundings) => Handlers
+export type WithTools = (handlers: Handlers, editor: Editor, options: RequestsOptions, context: Surroundings) => Handlers
 
 export interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
@@ -82,19 +82,19 @@ export function createResources(options: ResourcesOptions): Resources {
   const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
   const cluster = (): Cluster => controller().replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
-  const around = { cluster, here, executor: guarded(executor, cluster), hear, log, system }
-  const inherited = inheritance(options.folder, around)
-  const running = jobs(around, inherited)
-  const requests = createRequests(options, around)
-  const manual = fenceRequests(options, around, requests.order)
-  const operator = operatorRequests(options, around, requests)
-  const attributes = attributeRequests(options, around)
+  const context = { cluster, here, executor: guarded(executor, cluster), hear, log, system }
+  const inherited = inheritance(options.folder, context)
+  const running = jobs(context, inherited)
+  const requests = createRequests(options, context)
+  const manual = fenceRequests(options, context, requests.order)
+  const operator = operatorRequests(options, context, requests)
+  const attributes = attributeRequests(options, context)
   const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
   // Unless it is shutting down already, a node is released because it was fenced.
   let onRelease = (): void => clock.soon(options.stop)
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Released: () => {
       if (!released) onRelease()
       released = true
@@ -116,18 +116,18 @@ export function createResources(options: ResourcesOptions): Resources {
 
   return {
     ...together([
-      { hears: kind => hearers[kind] },
+      { hears: kind => signalHandlers[kind] },
       requests,
       attributes,
       running,
-      dispatching(around),
-      currentCib(options.folder, around),
-      departureRecorder(options.folder, controller, around),
-      revisionLog(options.folder, around),
-      fencing(around),
+      dispatching(context),
+      currentCib(options.folder, context),
+      departureRecorder(options.folder, controller, context),
+      revisionLog(options.folder, context),
+      fencing(context),
       manual,
-      versionLog(around),
-      nodelistNews(text => log('nodelist', text)),
+      versionLog(context),
+      nodelistLog(text => log('nodelist', text)),
       alerting({
         self: node.self,
         clock,
@@ -136,7 +136,7 @@ export function createResources(options: ResourcesOptions): Resources {
         send: alerts.send,
       }),
     ]),
-    requests: options.withTools?.(handlers, requests.editor, options, around) ?? handlers,
+    requests: options.withTools?.(handlers, requests.editor, options, context) ?? handlers,
     ask: requests.ask,
     shutdown: hurried => {
       if (released) return undefined

@@ -38,7 +38,7 @@ export function revisionLog(folder: string, { cluster, system, log }: Surroundin
     }
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Revised: signal => {
       const { revision, parent } = signal as Revised
       if (revision.epoch > parent.epoch) log('cib', `CIB changed: ${revisionText(revision)}`)
@@ -54,5 +54,5 @@ export function revisionLog(folder: string, { cluster, system, log }: Surroundin
         for (const one of word.revisions) log('cib', conflictText(nameIn(cluster(), from), one))
     },
   }
-  return { hears: kind => hearers[kind] }
+  return { hears: kind => signalHandlers[kind] }
 }

@@ -67,7 +67,7 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
     ),
   )
   const counted = new Set(nodes.flatMap(node => node.failures.items.map(one => one.name)))
-  const resting = hosts.filter(one => one.maintenance).map(one => one.name)
+  const inMaintenance = hosts.filter(one => one.maintenance).map(one => one.name)
   const traits = traitsIn(cib)
   const root = configurationOf(cluster)?.document.root
   const manual = grouped((root ? manualConstraints(root) : []).map(one => [one.attributes.rsc, one] as const))
@@ -84,7 +84,7 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
       name,
       agent: [agent.class, agent.provider, agent.type].filter(part => part !== '').join(':'),
       ...known,
-      ...(on.some(node => resting.includes(node)) && { unmanaged: true, maintenance: true }),
+      ...(on.some(node => inMaintenance.includes(node)) && { unmanaged: true, maintenance: true }),
       on,
       ...unlessEmpty(
         'promoted',
@@ -206,9 +206,9 @@ function failureSentence(name: string, entry: NodeEntry): string[] {
   const counted = entry.failures.items.filter(one => one.name === name)
   const last = lastFailures(name, entry)
   if (counted.length === 0 && last.length === 0) return []
-  const whats = [...new Set(last.map(failureText))].join(', ') || 'failed'
+  const descriptions = [...new Set(last.map(failureText))].join(', ') || 'failed'
   const time = timeText(Math.max(...counted.map(one => one.last ?? 0), ...last.map(one => one.changed ?? 0)))
   const count = counted.reduce((sum, one) => sum + one.count, 0)
   const since = count >= infinity ? '; fail count INFINITY' : count > 1 ? `; fail count ${count}` : ''
-  return [`${whats} on ${entry.name}${time ? ` at ${time}` : ''}${since}`]
+  return [`${descriptions} on ${entry.name}${time ? ` at ${time}` : ''}${since}`]
 }

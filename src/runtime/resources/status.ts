@@ -20,7 +20,7 @@ import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import { obstacleText } from './nodelist.ts'
-import { someOf } from './remote/dispatch.ts'
+import { abridgedList } from './remote/dispatch.ts'
 import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
@@ -65,7 +65,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   if (!controller) return undefined
   const { replica, phase, waits, ring, members, reports, quorate } = controller
   const replicator = machineState(node, state, 'Replicator')
-  const heard = replicator?.offers.size ? replicator.offers : reports
+  const reported = replicator?.offers.size ? replicator.offers : reports
   const nameOf = (id: NodeId): string => nameIn(replica.cluster, id)
   const rotations = [...(machineState(node, state, 'FenceScheduler')?.rotations ?? [])]
   const targets = rotations.flatMap(([, { request }]) => (request.action === 'on' ? [] : [request.name]))
@@ -85,7 +85,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     quorate: decided?.quorate ?? (phase === 'Waiting' ? quorate : cib.quorate),
     settled: isIdle(controller),
     ring: ringName(decided?.ring ?? ring),
-    waitsFor: phase === 'Waiting' ? [...members].filter(id => !heard.has(id)).map(nameOf) : [],
+    waitsFor: phase === 'Waiting' ? [...members].filter(id => !reported.has(id)).map(nameOf) : [],
     epoch: revision?.epoch ?? 0,
     maintenance: options.maintenance,
     fencing: options.fencing,
@@ -158,17 +158,17 @@ function fencingFailure({ name, action }: Request): string {
 }
 
 /** `startingUp` means that the cluster has just started, and is waiting for all its nodes. */
-function notesOn(cib: Cib, hosts: readonly Host[], young: boolean): string[] {
+function notesOn(cib: Cib, hosts: readonly Host[], startingUp: boolean): string[] {
   const { fencing, devices, maintenance, stopAll } = optionsOf(cib)
   const unseen = cib.nodes.items.filter(one => !one.peer?.online && !isSatellite(one)).map(one => one.name)
   const lost = hosts.filter(one => one.unclean).map(one => one.name)
   return [
-    ...(young ? [`Nothing starts yet: the cluster waits 20 seconds for ${unseen.join(', ')}`] : []),
+    ...(startingUp ? [`Nothing starts yet: the cluster waits 20 seconds for ${unseen.join(', ')}`] : []),
     ...(fencing && !devices
       ? ['Nothing starts: fencing is enabled, and there is no fence device. Configure one, or stonith-enabled=false']
       : []),
-    ...(fencing && devices && lost.length > 0 && !young
-      ? [`Resources are recovered after ${someOf(lost)} ${lost.length > 1 ? 'have' : 'has'} been fenced`]
+    ...(fencing && devices && lost.length > 0 && !startingUp
+      ? [`Resources are recovered after ${abridgedList(lost)} ${lost.length > 1 ? 'have' : 'has'} been fenced`]
       : []),
     ...(maintenance ? ['Nothing is started or stopped: maintenance-mode is on'] : []),
     ...(stopAll ? ['Everything is stopped: stop-all-resources is on'] : []),

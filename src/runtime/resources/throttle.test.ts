@@ -55,9 +55,9 @@ test.each([
 })
 
 test('a start that a stop waits for leaves the queue', () => {
-  const { burst, hurry, running } = stage()
+  const { burst, expedite, running } = stage()
   burst(400, 'start')
-  hurry('r399')
+  expedite('r399')
   expect([...running].slice(4)).toEqual(['start r399'])
 })
 

@@ -1,7 +1,7 @@
 import type { Clock } from '../host/clock.ts'
 import type { Ended, Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
-import { cancelled, endsMonitors } from './agents/action-queue.ts'
+import { cancelled, cancelsMonitors } from './agents/action-queue.ts'
 
 /**
  * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
@@ -13,7 +13,7 @@ export interface Throttle {
   /** `delay` is the operation's `start-delay`, in milliseconds. */
   readonly run: (operation: Operation, delay: number) => Promise<Ended>
   /** Starts the waiting non-recurring actions of a resource at once, because an urgent action is queued behind them. */
-  readonly hurry: (resource: string) => void
+  readonly expedite: (resource: string) => void
   /** Drops the actions that have not started. */
   readonly close: () => void
 }
@@ -79,7 +79,7 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
   return {
     run: (operation, delay) =>
       new Promise(resolve => {
-        if (endsMonitors(operation.task))
+        if (cancelsMonitors(operation.task))
           for (const monitor of waitingOf(operation.resource).filter(one => one.operation.interval > 0)) {
             withdraw(monitor)
             monitor.resolve(cancelled)
@@ -89,7 +89,7 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
         if (delay > 0) one.cancelDelay = clock.after(delay, () => enqueue(one))
         else enqueue(one)
       }),
-    hurry: resource => {
+    expedite: resource => {
       for (const one of waitingOf(resource)) if (one.operation.interval === 0) begin(one)
     },
     close: () => waiting.forEach(withdraw),
@@ -98,7 +98,7 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
 
 /** Stops and demotions may have a deadline, and they wait for notifications. */
 export function isUrgent(task: string): boolean {
-  return endsMonitors(task) || task === 'notify'
+  return cancelsMonitors(task) || task === 'notify'
 }
 
 function laneOf({ task, interval }: Operation): keyof typeof lanes {

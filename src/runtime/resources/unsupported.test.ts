@@ -114,4 +114,4 @@ test.each([
   option('no-quorum-policy', 'bogus'),
   cib(trial('r', meta({ 'target-role': 'Stoped' }))),
   cib('', '<nodes/><fencing-topology><fencing-level target="alpha" index="1" devices="none"/></fencing-topology>'),
-])('a slip is warned of: %#', text => expect(verdict(text)).toBe('accepted CB012'))
+])('a likely mistake gets a warning: %#', text => expect(verdict(text)).toBe('accepted CB012'))

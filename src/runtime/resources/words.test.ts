@@ -19,7 +19,7 @@ test.each([
   [job('web', 'monitor', { expected: 7 }), { status: 0, code: 191 }, 'web runs here, promoted'],
   [job('web', 'monitor', watch), { status: 0, code: 0 }, undefined],
   [job('web', 'monitor', watch), { status: 1, code: 1, reason: 'monitor was cancelled' }, undefined],
-])('%j that ended so (%j) is logged so: %s', (one, how, text) => expect(endedText(one, how)).toBe(text))
+])('the job %j with the result %j is logged as: %s', (one, how, text) => expect(endedText(one, how)).toBe(text))
 
 test('a node is fenced because it is unseen, or because a stop failed there', () => {
   const [alpha] = clusterIn(cib(trial('web'))).cib.nodes.items as [NodeEntry]

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { agent, bench, operation } from './testing/operations.ts'
-import { takeTurns } from './action-queue.ts'
+import { createActionQueue } from './action-queue.ts'
 
 test('actions of one resource run one after another, and those of two run concurrently', async () => {
   const { executor, folder, script } = bench()
@@ -36,27 +36,27 @@ test('a stop does not wait for a recurring monitor', async () => {
 })
 
 test('a process that cannot be killed blocks the actions of its own resource only', async () => {
-  const { take } = takeTurns()
-  const asked = { resource: 'web', task: 'start', interval: 0, timeout: 20 }
+  const { enqueue } = createActionQueue()
+  const request = { resource: 'web', task: 'start', interval: 0, timeout: 20 }
   const done = { status: 0, code: 0 }
   let end = () => {}
-  const stuck = await take(asked, async ({ holds }) => {
+  const stuck = await enqueue(request, async ({ holds }) => {
     holds(new Promise(resolve => (end = resolve)))
     return { status: 2, code: 1 }
   })
   expect(stuck.status).toBe(2)
-  expect(await take({ ...asked, task: 'stop' }, async () => done)).toEqual({
+  expect(await enqueue({ ...request, task: 'stop' }, async () => done)).toEqual({
     ...{ status: 2, code: 1 },
     reason: 'an earlier action of web is still running',
   })
-  expect(await take({ ...asked, resource: 'other' }, async () => done)).toEqual(done)
+  expect(await enqueue({ ...request, resource: 'other' }, async () => done)).toEqual(done)
   end()
-  expect(await take(asked, async () => done)).toEqual(done)
+  expect(await enqueue(request, async () => done)).toEqual(done)
 })
 
 test('an exception fails its action, and does not block the next', async () => {
-  const { take } = takeTurns()
-  const asked = { resource: 'web', task: 'start', interval: 0, timeout: 1_000 }
-  expect(await take(asked, () => Promise.reject(new Error('oh')))).toEqual({ status: 4, code: 1, reason: 'oh' })
-  expect(await take(asked, async () => ({ status: 0, code: 0 }))).toEqual({ status: 0, code: 0 })
+  const { enqueue } = createActionQueue()
+  const request = { resource: 'web', task: 'start', interval: 0, timeout: 1_000 }
+  expect(await enqueue(request, () => Promise.reject(new Error('oh')))).toEqual({ status: 4, code: 1, reason: 'oh' })
+  expect(await enqueue(request, async () => ({ status: 0, code: 0 }))).toEqual({ status: 0, code: 0 })
 })

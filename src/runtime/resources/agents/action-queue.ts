@@ -3,7 +3,7 @@ import { codes, type Ended, statuses } from './operation.ts'
 import type { AgentSystem, Leash } from './program.ts'
 import { realAgents } from './system.ts'
 
-interface Turn {
+interface QueuedAction {
   /** Resolves when the result is reported. A stuck process may still exist. */
   readonly ended: Promise<unknown>
   /** Resolves when all processes of this action and of earlier ones have exited. */
@@ -12,7 +12,7 @@ interface Turn {
   readonly cancel: () => void
 }
 
-export interface Asked {
+export interface ActionRequest {
   readonly resource: string
   /** The name of the queue. It defaults to the resource. */
   readonly queue?: string
@@ -22,89 +22,89 @@ export interface Asked {
   readonly timeout: number
 }
 
-export interface Turns {
+export interface ActionQueue {
   /** Runs `work` after all earlier actions in the same queue. Never rejects. */
-  readonly take: (asked: Asked, work: (leash: Leash) => Promise<Ended>) => Promise<Ended>
+  readonly enqueue: (request: ActionRequest, work: (control: Leash) => Promise<Ended>) => Promise<Ended>
   /** Cancels all actions, and resolves when all have reported a result. */
   readonly close: () => Promise<void>
 }
 
 /** Whether a task cancels the recurring monitors of its resource instead of waiting for them. */
-export const endsMonitors = (task: string) => task === 'stop' || task === 'demote'
+export const cancelsMonitors = (task: string) => task === 'stop' || task === 'demote'
 
 export const cancelled: Ended = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
 
 /** Runs the actions of each resource one at a time, in order. */
-export function takeTurns(system: AgentSystem = realAgents): Turns {
-  const waiting = new Map<string, readonly Turn[]>()
+export function createActionQueue(system: AgentSystem = realAgents): ActionQueue {
+  const waiting = new Map<string, readonly QueuedAction[]>()
   let closed = false
 
-  function take(asked: Asked, work: (leash: Leash) => Promise<Ended>): Promise<Ended> {
+  function enqueue(request: ActionRequest, work: (control: Leash) => Promise<Ended>): Promise<Ended> {
     if (closed) return Promise.resolve(cancelled)
-    const { resource, queue = resource, task, interval, timeout } = asked
+    const { resource, queue = resource, task, interval, timeout } = request
     const before = waiting.get(queue) ?? []
     // Otherwise a hanging monitor would delay the stop that recovers from it.
-    if (endsMonitors(task)) for (const turn of before) if (turn.recurring) turn.cancel()
-    const pulled = new AbortController()
-    const held: Promise<unknown>[] = before.map(turn => turn.gone)
+    if (cancelsMonitors(task)) for (const action of before) if (action.recurring) action.cancel()
+    const cancellation = new AbortController()
+    const held: Promise<unknown>[] = before.map(action => action.gone)
 
     async function isFree(): Promise<boolean> {
-      await Promise.all(before.map(turn => turn.ended))
-      return within(system.clock, Promise.all(held), timeout, pulled.signal)
+      await Promise.all(before.map(action => action.ended))
+      return within(system.clock, Promise.all(held), timeout, cancellation.signal)
     }
 
     async function begin(): Promise<Ended> {
       // With an empty queue the action starts synchronously, so the first start of a transition does not wait for the others.
-      if (before.length > 0 && !(await isFree()) && !pulled.signal.aborted)
+      if (before.length > 0 && !(await isFree()) && !cancellation.signal.aborted)
         return {
           status: statuses.timedOut,
           code: codes.generic,
           reason: `an earlier action of ${resource} is still running`,
         }
-      if (pulled.signal.aborted) return cancelled
+      if (cancellation.signal.aborted) return cancelled
       const holds = (gone: Promise<void>) => void held.push(gone)
       try {
-        return await work({ system, until: system.clock.now() + timeout, signal: pulled.signal, holds })
+        return await work({ system, until: system.clock.now() + timeout, signal: cancellation.signal, holds })
       } catch (error) {
         return { status: statuses.error, code: codes.generic, reason: (error as Error).message }
       }
     }
 
     const ended = begin()
-    const turn: Turn = {
+    const action: QueuedAction = {
       ended,
       gone: ended.then(() => Promise.all(held)).then(leave),
       recurring: interval > 0,
-      cancel: () => pulled.abort(),
+      cancel: () => cancellation.abort(),
     }
     function leave(): void {
-      const left = waiting.get(queue)?.filter(one => one !== turn) ?? []
+      const left = waiting.get(queue)?.filter(one => one !== action) ?? []
       if (left.length > 0) waiting.set(queue, left)
       else waiting.delete(queue)
     }
-    waiting.set(queue, [...before, turn])
+    waiting.set(queue, [...before, action])
     return ended
   }
 
   return {
-    take,
+    enqueue,
     close: async () => {
       closed = true
       const all = [...waiting.values()].flat()
-      for (const turn of all) turn.cancel()
-      await Promise.all(all.map(turn => turn.ended))
+      for (const action of all) action.cancel()
+      await Promise.all(all.map(action => action.ended))
     },
   }
 }
 
 /** Resolves with true if `event` occurs within `ms` milliseconds and before `signal` aborts. */
 export async function within(clock: Clock, event: Promise<unknown>, ms: number, signal: AbortSignal): Promise<boolean> {
-  let give = () => {}
-  const over = new Promise<false>(resolve => (give = () => resolve(false)))
-  const cancel = clock.after(ms, give)
-  signal.addEventListener('abort', give, { once: true })
+  let giveUp = () => {}
+  const over = new Promise<false>(resolve => (giveUp = () => resolve(false)))
+  const cancel = clock.after(ms, giveUp)
+  signal.addEventListener('abort', giveUp, { once: true })
   const happened = await Promise.race([event.then(() => true), over])
   cancel()
-  signal.removeEventListener('abort', give)
+  signal.removeEventListener('abort', giveUp)
   return happened
 }

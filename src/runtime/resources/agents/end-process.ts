@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
-import { lifeOf } from './process-identity.ts'
-import type { Written } from './pid-file.ts'
+import { processState } from './process-identity.ts'
+import type { PidRecord } from './pid-file.ts'
 
-const longest = 60_000
+const exitTimeoutMs = 60_000
 
 /**
  * Kills a process and its descendants, and resolves when all have exited. All get SIGSTOP before the first gets SIGKILL, so that none can
  * fork or complete an action in the meantime.
  */
-export async function endProcess({ pid, started }: Written): Promise<void> {
-  const before = lifeOf(pid)
+export async function endProcess({ pid, started }: PidRecord): Promise<void> {
+  const before = processState(pid)
   if (before.kind === 'hidden') throw new Error(`cannot read the start time of process ${pid} to identify it`)
   if (!isSame(pid, started)) return
   stop(pid)
@@ -21,7 +21,7 @@ export async function endProcess({ pid, started }: Written): Promise<void> {
   }
   const all = stopAll(pid)
   for (const [one] of all) send(one, 'SIGKILL')
-  const until = performance.now() + longest
+  const until = performance.now() + exitTimeoutMs
   for (let pause = 1; [...all].some(([one, since]) => isSame(one, since)); pause = Math.min(50, pause * 2)) {
     if (performance.now() > until) throw new Error(`process ${pid} was killed, and does not end`)
     await wait(pause)
@@ -36,8 +36,8 @@ function stop(pid: number): void {
 }
 
 function isSame(pid: number, since: string): boolean {
-  const life = lifeOf(pid)
-  return life.kind === 'hidden' || (life.kind === 'there' && life.since === since)
+  const state = processState(pid)
+  return state.kind === 'hidden' || (state.kind === 'running' && state.since === since)
 }
 
 /** Stops a process and its descendants, except for the calling process. Returns their start times by pid. */
@@ -46,11 +46,11 @@ function stopAll(root: number): Map<number, string> {
   let found = [root]
   while (found.length > 0) {
     for (const pid of found) {
-      const life = lifeOf(pid)
+      const state = processState(pid)
       stop(pid)
-      all.set(pid, life.kind === 'there' ? life.since : '')
+      all.set(pid, state.kind === 'running' ? state.since : '')
     }
-    found = children().flatMap(([pid, parent]) =>
+    found = processTable().flatMap(([pid, parent]) =>
       all.has(parent) && !all.has(pid) && pid !== process.pid ? [pid] : [],
     )
   }
@@ -58,7 +58,7 @@ function stopAll(root: number): Map<number, string> {
 }
 
 /** Lists every process as a pair of its pid and its parent's pid. */
-function children(): [number, number][] {
+function processTable(): [number, number][] {
   try {
     return readdirSync('/proc')
       .filter(name => /^\d+$/.test(name))
@@ -68,8 +68,8 @@ function children(): [number, number][] {
       })
   } catch {
     const { spawnSync } = process.getBuiltinModule('node:child_process')
-    const said = spawnSync('ps', ['-A', '-o', 'pid=', '-o', 'ppid='], { encoding: 'utf8' }).stdout ?? ''
-    return said.split('\n').map(line => line.trim().split(/\s+/).map(Number) as [number, number])
+    const output = spawnSync('ps', ['-A', '-o', 'pid=', '-o', 'ppid='], { encoding: 'utf8' }).stdout ?? ''
+    return output.split('\n').map(line => line.trim().split(/\s+/).map(Number) as [number, number])
   }
 }
 

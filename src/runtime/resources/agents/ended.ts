@@ -1,8 +1,8 @@
 import { codes, type Ended, statuses } from './operation.ts'
 import type { Outcome } from './program.ts'
 
-const telling = ['meta-data', 'validate-all', 'list']
-const longestReason = 1_000
+const actionsWithOutput = ['meta-data', 'validate-all', 'list']
+const maxReasonLength = 1_000
 
 export function notInstalled(reason: string): Ended {
   return { status: statuses.notInstalled, code: codes.notInstalled, reason }
@@ -13,7 +13,7 @@ export function unimplemented(standard: string, task: string): Ended {
 }
 
 /** Converts the outcome of an agent's process to the result of its action. `mapped` translates an exit code to an OCF code. */
-export function endedOf(outcome: Outcome, task: string, timeout: number, mapped: (code: number) => number): Ended {
+export function resultOf(outcome: Outcome, task: string, timeout: number, mapped: (code: number) => number): Ended {
   const { generic } = codes
   switch (outcome.kind) {
     case 'exited': {
@@ -23,7 +23,7 @@ export function endedOf(outcome: Outcome, task: string, timeout: number, mapped:
         status: statuses.done,
         code,
         ...(reason !== undefined && { reason }),
-        ...(telling.includes(task) && { output: outcome.output }),
+        ...(actionsWithOutput.includes(task) && { output: outcome.output }),
       }
     }
     case 'killed':
@@ -45,7 +45,7 @@ export function endedOf(outcome: Outcome, task: string, timeout: number, mapped:
 function reasonIn(errors: string, code: number): string | undefined {
   const at = errors.lastIndexOf(reasonPrefix)
   const line = at >= 0 ? errors.slice(at + reasonPrefix.length).split('\n', 1)[0] : lastLine(errors, code)
-  return printable(line?.trim().slice(0, longestReason) ?? '') || undefined
+  return printable(line?.trim().slice(0, maxReasonLength) ?? '') || undefined
 }
 
 /** Escapes control characters, so that an agent's output can neither control a terminal nor forge a log line. */

@@ -1,29 +1,29 @@
 import { notInstalled, unimplemented } from './ended.ts'
-import { type FenceAgent, fenceEnded, findFenceAgent, runFenceAgent } from './fence-agent.ts'
-import { delayBefore } from './fence-delay.ts'
+import { type FenceAgent, fenceResult, findFenceAgent, runFenceAgent } from './fence-agent.ts'
+import { fencingDelay } from './fence-delay.ts'
 import { fenceInput, plugOf } from './fence-input.ts'
 import { type FenceTraits, readFenceTraits } from './fence-traits.ts'
 import { codes, type Ended, type Fencing, type Operation, statuses } from './operation.ts'
 import { pause } from './pause.ts'
-import type { Places } from './paths.ts'
+import type { AgentPaths } from './paths.ts'
 import { type Leash, runProgram } from './program.ts'
 
 export interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */
-  readonly run: (operation: Operation, leash: Leash) => Promise<Ended>
-  readonly fence: (fencing: Fencing, leash: Leash) => Promise<Ended>
+  readonly run: (operation: Operation, control: Leash) => Promise<Ended>
+  readonly fence: (fencing: Fencing, control: Leash) => Promise<Ended>
 }
 
 const done: Ended = { status: statuses.done, code: codes.ok }
 
-export function fenceDevices(places: Places): FenceDevices {
+export function fenceDevices(paths: AgentPaths): FenceDevices {
   const known = new Map<string, FenceTraits>()
   /** Fence agents have no start action. A device counts as started on this node once the monitor run by its start has succeeded. */
   const started = new Set<string>()
 
-  async function run(operation: Operation, leash: Leash): Promise<Ended> {
+  async function run(operation: Operation, control: Leash): Promise<Ended> {
     const { resource, type, task, interval, parameters, timeout } = operation
-    const agent = findFenceAgent(type, places)
+    const agent = findFenceAgent(type, paths)
     if (task === 'monitor' && interval === 0) return started.has(resource) ? done : { ...done, code: codes.notRunning }
     if (task === 'stop') {
       started.delete(resource)
@@ -32,35 +32,35 @@ export function fenceDevices(places: Places): FenceDevices {
     if ('why' in agent) return notInstalled(agent.why)
     switch (task) {
       case 'start': {
-        const ended = await runFenceAgent(agent, { action: 'monitor', parameters, timeout }, leash)
+        const ended = await runFenceAgent(agent, { action: 'monitor', parameters, timeout }, control)
         if (ended.status === statuses.done && ended.code === codes.ok) started.add(resource)
         return ended
       }
       case 'monitor':
-        return runFenceAgent(agent, { action: task, parameters, timeout }, leash)
+        return runFenceAgent(agent, { action: task, parameters, timeout }, control)
       case 'meta-data':
       case 'validate-all': {
         const input = fenceInput(task === 'meta-data' ? 'metadata' : task, parameters)
-        return fenceEnded(await runProgram({ ...agent, input }, leash), task, timeout)
+        return fenceResult(await runProgram({ ...agent, input }, control), task, timeout)
       }
       default:
         return unimplemented('stonith', task)
     }
   }
 
-  async function fence(fencing: Fencing, leash: Leash): Promise<Ended> {
+  async function fence(fencing: Fencing, control: Leash): Promise<Ended> {
     const { device, action, target, timeout } = fencing
-    const agent = findFenceAgent(device.type, places)
+    const agent = findFenceAgent(device.type, paths)
     if ('why' in agent) return notInstalled(agent.why)
-    if (action === 'list') return findInList(agent, fencing, leash)
-    const { reboot, argument } = await traitsOf(device.type, agent, leash)
-    if (action !== 'status') await pause(delayBefore(fencing, leash.system.random), leash)
+    if (action === 'list') return findInList(agent, fencing, control)
+    const { reboot, argument } = await traitsOf(device.type, agent, control)
+    if (action !== 'status') await pause(fencingDelay(fencing, control.system.random), control)
     const possible = action === 'reboot' && !reboot ? 'off' : action
-    return runFenceAgent(agent, { action: possible, parameters: device.parameters, timeout, target, argument }, leash)
+    return runFenceAgent(agent, { action: possible, parameters: device.parameters, timeout, target, argument }, control)
   }
 
-  async function traitsOf(type: string, agent: FenceAgent, leash: Leash): Promise<FenceTraits> {
-    const traits = known.get(type) ?? (await readFenceTraits(agent, leash))
+  async function traitsOf(type: string, agent: FenceAgent, control: Leash): Promise<FenceTraits> {
+    const traits = known.get(type) ?? (await readFenceTraits(agent, control))
     if (traits) known.set(type, traits)
     return traits ?? { reboot: true, argument: 'port' }
   }
@@ -72,9 +72,9 @@ export function fenceDevices(places: Places): FenceDevices {
 async function findInList(
   agent: FenceAgent,
   { device: { parameters }, target, timeout }: Fencing,
-  leash: Leash,
+  control: Leash,
 ): Promise<Ended> {
-  const { output = '', ...ended } = await runFenceAgent(agent, { action: 'list', parameters, timeout }, leash)
+  const { output = '', ...ended } = await runFenceAgent(agent, { action: 'list', parameters, timeout }, control)
   const plug = plugOf(target.name, parameters)
   const listed = output
     .toLowerCase()

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { delayBefore } from './fence-delay.ts'
+import { fencingDelay } from './fence-delay.ts'
 import { fenceInput } from './fence-input.ts'
 
 const target = { name: 'beta', id: 2 }
-const lines = (told: Readonly<Record<string, string>>, action = 'reboot', usual?: string) =>
-  fenceInput(action, new Map(Object.entries(told)), target, usual)
+const lines = (parameters: Readonly<Record<string, string>>, action = 'reboot', defaultArgument?: string) =>
+  fenceInput(action, new Map(Object.entries(parameters)), target, defaultArgument)
     .split('\n')
     .slice(0, -1)
 
 test('a fence agent receives the action, the target and its own parameters', () => {
-  const told = { ip: '10.0.0.1', pcmk_host_list: 'beta', pcmk_reboot_timeout: '60', action: 'off', provides: 'x' }
-  expect(lines(told)).toEqual(['action=reboot', 'nodename=beta', 'nodeid=2', 'port=beta', 'ip=10.0.0.1'])
+  const parameters = { ip: '10.0.0.1', pcmk_host_list: 'beta', pcmk_reboot_timeout: '60', action: 'off', provides: 'x' }
+  expect(lines(parameters)).toEqual(['action=reboot', 'nodename=beta', 'nodeid=2', 'port=beta', 'ip=10.0.0.1'])
   expect(lines({}, 'off', 'plug')).toEqual(['action=off', 'nodename=beta', 'nodeid=2', 'plug=beta'])
 })
 
@@ -21,8 +21,8 @@ test.each([
   [{ pcmk_host_argument: 'uuid', pcmk_host_map: 'beta:77' }, 'uuid=77'],
   [{ port: 'fixed' }, 'port=fixed'],
   [{ port: 'dynamic' }, 'port=beta'],
-])('with %o the target is %s', (told, line) => {
-  expect(lines(told).slice(3)).toEqual([line])
+])('with %o the target is %s', (parameters, line) => {
+  expect(lines(parameters).slice(3)).toEqual([line])
 })
 
 test('pcmk_host_argument may be none, and an action may have another name', () => {
@@ -43,7 +43,7 @@ test.each([
   [{ pcmk_delay_max: '10' }, 5000],
   [{ pcmk_delay_base: '4s', pcmk_delay_max: '10s' }, 7000],
   [{ pcmk_delay_base: '4s', pcmk_delay_max: '2s' }, 2000],
-])('with %o a node waits %i ms before it fences', (told, ms) => {
-  const device = { resource: 'fence', type: 'fence_x', parameters: new Map(Object.entries(told)) }
-  expect(delayBefore({ device, action: 'off', target, timeout: 0 }, () => 0.5)).toBe(ms)
+])('with %o a node waits %i ms before it fences', (parameters, ms) => {
+  const device = { resource: 'fence', type: 'fence_x', parameters: new Map(Object.entries(parameters)) }
+  expect(fencingDelay({ device, action: 'off', target, timeout: 0 }, () => 0.5)).toBe(ms)
 })

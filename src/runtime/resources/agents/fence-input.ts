@@ -3,7 +3,7 @@ import type { Fencing } from './operation.ts'
 export type Target = Fencing['target']
 
 /** Device parameters that configure the fencer, and are not passed to the agent. */
-const ours = /^pcmk_|^action$|^provides$|^stonith-timeout$|^crm_feature_set$|CRM_meta/i
+const fencerParameters = /^pcmk_|^action$|^provides$|^stonith-timeout$|^crm_feature_set$|CRM_meta/i
 
 /**
  * Builds the standard input of a fence agent: `key=value` lines (fence-agents, "FenceAgentAPI"). `defaultArgument` is the agent's
@@ -13,20 +13,20 @@ export function fenceInput(
   action: string,
   parameters: ReadonlyMap<string, string>,
   target?: Target,
-  usual = 'port',
+  defaultArgument = 'port',
 ): string {
-  const told = new Map([['action', parameters.get(`pcmk_${action}_action`) ?? action]])
+  const input = new Map([['action', parameters.get(`pcmk_${action}_action`) ?? action]])
   if (target !== undefined) {
-    told.set('nodename', target.name).set('nodeid', String(target.id))
-    const argument = parameters.get('pcmk_host_argument') ?? usual
+    input.set('nodename', target.name).set('nodeid', String(target.id))
+    const argument = parameters.get('pcmk_host_argument') ?? defaultArgument
     const given = parameters.get(argument)?.toLowerCase() ?? 'dynamic'
-    if (argument.toLowerCase() !== 'none' && given === 'dynamic') told.set(argument, plugOf(target.name, parameters))
+    if (argument.toLowerCase() !== 'none' && given === 'dynamic') input.set(argument, plugOf(target.name, parameters))
   }
   for (const [name, value] of parameters)
-    if (!ours.test(name) && !(told.has(name) && isDynamic(value))) told.set(name, value)
-  for (const [name, value] of told)
+    if (!fencerParameters.test(name) && !(input.has(name) && isDynamic(value))) input.set(name, value)
+  for (const [name, value] of input)
     if (/[\r\n]/.test(name + value)) throw new Error(`parameter ${name.split(/[\r\n]/, 1)[0]} has a line break`)
-  return [...told].map(([name, value]) => `${name}=${value}\n`).join('')
+  return [...input].map(([name, value]) => `${name}=${value}\n`).join('')
 }
 
 function isDynamic(value: string): boolean {
@@ -41,11 +41,11 @@ export function plugOf(node: string, parameters: ReadonlyMap<string, string>): s
 /** Looks up a name in a map of the form `name:value;name=value`. A backslash escapes the next character. */
 export function valueFor(name: string, map: string): string | undefined {
   const found = (map.match(/(?:\\.|[^;\s\\])+/g) ?? [])
-    .map(pair => /^((?:\\.|[^:=\\])+)[:=](.+)$/.exec(pair)?.slice(1).map(plain))
+    .map(pair => /^((?:\\.|[^:=\\])+)[:=](.+)$/.exec(pair)?.slice(1).map(unescaped))
     .findLast(pair => pair?.[0]?.toLowerCase() === name.toLowerCase())
   return found?.[1]
 }
 
-function plain(text: string): string {
+function unescaped(text: string): string {
   return text.replace(/\\(.?)/g, '$1')
 }

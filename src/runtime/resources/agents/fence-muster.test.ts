@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { afterAll, afterEach, expect, test } from 'vitest'
-import { lifeOf } from './process-identity.ts'
+import { processState } from './process-identity.ts'
 import { shippedAgent } from './shipped.ts'
 import { bench } from './testing/operations.ts'
 
@@ -15,7 +15,7 @@ const written = path.join(folder, 'node-2.beta')
 const running: number[] = []
 
 afterEach(() => {
-  for (const pid of running.splice(0)) if (lifeOf(pid).kind === 'there') process.kill(pid, 'SIGKILL')
+  for (const pid of running.splice(0)) if (processState(pid).kind === 'running') process.kill(pid, 'SIGKILL')
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -28,21 +28,21 @@ async function node(): Promise<readonly [number, number]> {
     writePidFile(${JSON.stringify(written)})
     console.log(spawn('sleep', ['60'], { detached: true }).pid)`
   const child = spawn(process.execPath, ['--input-type=module', '-e', code])
-  const [said] = await once(child.stdout, 'data')
-  const both = [child.pid ?? 0, Number(said)] as const
+  const [output] = await once(child.stdout, 'data')
+  const both = [child.pid ?? 0, Number(output)] as const
   running.push(...both)
   return both
 }
 
-interface Said {
+interface FenceResult {
   readonly code: number
   readonly errors: string
 }
 
 /** Runs the agent as it is shipped. */
-async function fence(told: Readonly<Record<string, string>>): Promise<Said> {
+async function fence(input: Readonly<Record<string, string>>): Promise<FenceResult> {
   const [file = '', ...args] = shippedAgent('stonith', '', 'fence_muster') ?? []
-  const lines = Object.entries({ pidfile, nodename: 'beta', nodeid: '2', ...told }).map(
+  const lines = Object.entries({ pidfile, nodename: 'beta', nodeid: '2', ...input }).map(
     ([key, value]) => `${key}=${value}\n`,
   )
   const agent = spawn(file, args)
@@ -58,7 +58,7 @@ test('fence_muster kills a node and its children, and succeeds when all have exi
   const device = { resource: 'fence', type: 'fence_muster', parameters: new Map([['pidfile', pidfile]]) }
   const fencing = { device, action: 'reboot', target: { name: 'beta', id: 2 }, timeout: 20_000 } as const
   expect(await bench().executor.fence(fencing)).toEqual({ status: 0, code: 0 })
-  expect(all.map(pid => lifeOf(pid).kind)).toEqual(['gone', 'gone'])
+  expect(all.map(pid => processState(pid).kind)).toEqual(['gone', 'gone'])
   const after = await Promise.all([fence({ action: 'status' }), fence({ action: 'off' })])
   expect(after.map(({ code }) => code)).toEqual([2, 0])
 })
@@ -67,7 +67,7 @@ test('fence_muster leaves alone a process that has merely reused the pid in the 
   const [pid] = await node()
   writeFileSync(written, JSON.stringify({ ...JSON.parse(readFileSync(written, 'utf8')), started: 'long ago' }))
   expect((await fence({ action: 'off' })).code).toBe(0)
-  expect(lifeOf(pid).kind).toBe('there')
+  expect(processState(pid).kind).toBe('running')
 })
 
 test('fence_muster fails if it cannot identify the process', async () => {
@@ -82,5 +82,5 @@ test('fence_muster fails if it cannot identify the process', async () => {
   expect(all.map(({ code }) => code)).toEqual([1, 1, 1, 1, 1])
   const reasons = ['cut is damaged', 'odd is damaged', "written on 'elsewhere'", 'ENOENT', "'../beta' is no nodename"]
   for (const [i, reason] of reasons.entries()) expect(all[i]?.errors).toContain(reason)
-  expect(lifeOf(pid).kind).toBe('there')
+  expect(processState(pid).kind).toBe('running')
 })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { endProcess } from './end-process.ts'
-import { lifeOf } from './process-identity.ts'
+import { processState } from './process-identity.ts'
 import { readPidFile } from './pid-file.ts'
 
 /**
@@ -36,9 +36,9 @@ only when the process is gone. For trials: it cuts no power.</longdesc>
 `
 
 /** Matches the layout of `muster cluster`. Relative paths are resolved against the folder in MUSTER_NODES. */
-const usual = 'node-%i/pid'
+const defaultPidFile = 'node-%i/pid'
 
-const told = new Map(
+const input = new Map(
   readFileSync(0, 'utf8')
     .split('\n')
     .filter(line => /^[^#=]+=/.test(line))
@@ -46,7 +46,7 @@ const told = new Map(
 )
 
 try {
-  process.exitCode = await act(told.get('action') ?? 'reboot')
+  process.exitCode = await act(input.get('action') ?? 'reboot')
 } catch (error) {
   process.stderr.write(`${(error as Error).message}\n`)
   process.exitCode = 1
@@ -67,8 +67,8 @@ async function act(action: string): Promise<number> {
       return 0
     case 'status': {
       const { pid, started } = readPidFile(target())
-      const life = lifeOf(pid)
-      return life.kind === 'there' && life.since === started ? 0 : 2
+      const state = processState(pid)
+      return state.kind === 'running' && state.since === started ? 0 : 2
     }
     case 'off':
     case 'reboot':
@@ -80,7 +80,7 @@ async function act(action: string): Promise<number> {
 }
 
 function pattern(): string {
-  const pidfile = told.get('pidfile') || usual
+  const pidfile = input.get('pidfile') || defaultPidFile
   const nodes = process.env.MUSTER_NODES
   if (nodes === undefined && !path.isAbsolute(pidfile)) throw new Error(`${pidfile} is no path that begins with /`)
   return path.resolve(nodes ?? '/', pidfile)
@@ -89,7 +89,7 @@ function pattern(): string {
 function target(): string {
   const names = { n: 'nodename', i: 'nodeid' } as const
   return pattern().replace(/%([ni])/g, (_, letter: 'n' | 'i') => {
-    const name = told.get(names[letter])
+    const name = input.get(names[letter])
     if (!name) throw new Error(`pidfile has %${letter}, and no ${names[letter]} was told`)
     if (/\/|\.\./.test(name)) throw new Error(`'${name}' is no ${names[letter]} for a file`)
     return name

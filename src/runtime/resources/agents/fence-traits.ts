@@ -9,14 +9,14 @@ export interface FenceTraits {
   readonly argument: string
 }
 
-const longest = 5_000
+const timeoutMs = 5_000
 
 /** Returns undefined if the agent prints no usable metadata. Such an agent may still be able to fence. */
-export async function readFenceTraits(agent: FenceAgent, leash: Leash): Promise<FenceTraits | undefined> {
-  const asked = { ...agent, input: 'action=metadata\n' }
-  const said = await runProgram(asked, { ...leash, until: leash.system.clock.now() + longest })
-  if (said.kind !== 'exited' || said.code !== 0) return undefined
-  const [actions, parameters] = [namesIn(said.output, 'action'), namesIn(said.output, 'parameter')]
+export async function readFenceTraits(agent: FenceAgent, control: Leash): Promise<FenceTraits | undefined> {
+  const request = { ...agent, input: 'action=metadata\n' }
+  const outcome = await runProgram(request, { ...control, until: control.system.clock.now() + timeoutMs })
+  if (outcome.kind !== 'exited' || outcome.code !== 0) return undefined
+  const [actions, parameters] = [namesIn(outcome.output, 'action'), namesIn(outcome.output, 'parameter')]
   if (actions.length === 0) return undefined
   const argument = parameters.includes('plug') && !parameters.includes('port') ? 'plug' : 'port'
   return { reboot: actions.includes('reboot'), argument }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { lifeOf } from './process-identity.ts'
+import { processState } from './process-identity.ts'
 import { agent, bench, operation } from './testing/operations.ts'
 
 /** Reads a file that an agent wrote in the test folder. */
@@ -14,7 +14,7 @@ test('an agent that times out is killed with its children, even if it ignores si
   )
   const ended = await executor.run(operation('start', { timeout: 700 }))
   expect(ended).toEqual({ status: 2, code: 1, reason: 'start took longer than 700 ms' })
-  await expect.poll(() => lifeOf(pidIn(`${folder}/child`)).kind).toBe('gone')
+  await expect.poll(() => processState(pidIn(`${folder}/child`)).kind).toBe('gone')
 })
 
 test('a daemon that keeps the output open neither delays its agent nor is killed with it', async () => {
@@ -22,7 +22,7 @@ test('a daemon that keeps the output open neither delays its agent nor is killed
   script(agent, `sleep 60 &\necho $! > ${folder}/daemon\necho ocf-exit-reason:started >&2`)
   expect(await executor.run(operation('start', { timeout: 10_000 }))).toEqual({ status: 0, code: 0, reason: 'started' })
   const daemon = pidIn(`${folder}/daemon`)
-  expect(lifeOf(daemon).kind).toBe('there')
+  expect(processState(daemon).kind).toBe('running')
   process.kill(daemon, 'SIGKILL')
 })
 
@@ -55,5 +55,5 @@ test('closing kills running actions and cancels queued ones', async () => {
     { status: 1 },
     { status: 1 },
   ])
-  expect(lifeOf(pidIn(`${folder}/pid`)).kind).toBe('gone')
+  expect(processState(pidIn(`${folder}/pid`)).kind).toBe('gone')
 })

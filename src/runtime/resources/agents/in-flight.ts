@@ -3,7 +3,7 @@ import { uptime } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { checkTrusted, makeTrustedFolder, readTrustedFile, writeNewFile } from '../../../os/trust.ts'
-import { lifeOf } from './process-identity.ts'
+import { processState } from './process-identity.ts'
 
 /**
  * Agents outlive a node that is killed. If its next incarnation probed during a start, it would find the resource stopped, and the
@@ -34,7 +34,7 @@ interface Entry {
   readonly until: number
 }
 
-const poll = 50
+const pollMs = 50
 const sinceBoot = (): number => uptime() * 1000
 
 /** Records are not fsynced, since no agent survives a reboot. An action still runs if its record cannot be written. */
@@ -43,9 +43,9 @@ export function openInFlight(folder: string, log: (text: string) => void): InFli
     orphans: (attempt(() => entriesOf(folder)) ?? []).flatMap(name => orphanOf(path.join(folder, name)) ?? []),
     record: (pid, resource, task, timeout) => {
       const file = path.join(folder, String(pid))
-      const life = lifeOf(pid)
-      if (life.kind !== 'there') return () => undefined
-      const entry: Entry = { resource, task, since: life.since, until: sinceBoot() + timeout }
+      const state = processState(pid)
+      if (state.kind !== 'running') return () => undefined
+      const entry: Entry = { resource, task, since: state.since, until: sinceBoot() + timeout }
       try {
         makeTrustedFolder(folder, 0o700)
         writeNewFile(file, JSON.stringify(entry), 0o600)
@@ -66,8 +66,8 @@ function orphanOf(file: string): Orphan | undefined {
   const pid = Number(path.basename(file))
   const entry = attempt((): Entry | null => JSON.parse(readTrustedFile(file)))
   const isRunning = (): boolean => {
-    const life = lifeOf(pid)
-    return life.kind === 'there' && life.since === entry?.since
+    const state = processState(pid)
+    return state.kind === 'running' && state.since === entry?.since
   }
   if (!entry || !Number.isSafeInteger(pid) || pid <= 1 || !isRunning()) {
     attempt(() => rmSync(file))
@@ -75,7 +75,7 @@ function orphanOf(file: string): Orphan | undefined {
   }
   const { resource, task, until } = entry
   async function watch(): Promise<void> {
-    for (; isRunning(); await sleep(poll, undefined, { ref: false }))
+    for (; isRunning(); await sleep(pollMs, undefined, { ref: false }))
       if (sinceBoot() >= until) attempt(() => process.kill(-pid, 'SIGKILL'))
     attempt(() => rmSync(file))
   }

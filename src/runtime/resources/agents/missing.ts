@@ -1,16 +1,16 @@
 import { findFenceAgent } from './fence-agent.ts'
 import { findOcf } from './ocf.ts'
 import type { Operation } from './operation.ts'
-import type { Places } from './paths.ts'
+import type { AgentPaths } from './paths.ts'
 import { shippedAgent } from './shipped.ts'
 
 export type Agent = Pick<Operation, 'standard' | 'provider' | 'type'>
 
 /** Explains why an OCF, LSB or fence agent cannot run on this node. Systemd units are not checked. */
-export function whyMissing({ standard, provider, type }: Agent, places: Places): string | undefined {
+export function whyMissing({ standard, provider, type }: Agent, paths: AgentPaths): string | undefined {
   if (shippedAgent(standard, provider, type)) return undefined
   const why = (found: object): string | undefined => ('why' in found ? String(found.why) : undefined)
-  if (standard === 'ocf') return why(findOcf(provider, type, places))
-  if (standard === 'lsb') return why(places.find([places.initFolder], type))
-  return standard === 'stonith' ? why(findFenceAgent(type, places)) : undefined
+  if (standard === 'ocf') return why(findOcf(provider, type, paths))
+  if (standard === 'lsb') return why(paths.find([paths.initFolder], type))
+  return standard === 'stonith' ? why(findFenceAgent(type, paths)) : undefined
 }

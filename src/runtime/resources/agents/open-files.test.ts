@@ -7,10 +7,10 @@ import { built } from '../../../testing/muster.ts'
 function printed(script: string, env: NodeJS.ProcessEnv = {}, more = ''): readonly string[] {
   const program = `
 import { realAgents as system } from ${JSON.stringify(built('src/runtime/resources/agents/system.js'))}
-const leash = { system, until: system.clock.now() + 60_000, signal: new AbortController().signal, holds: () => {} }
+const control = { system, until: system.clock.now() + 60_000, signal: new AbortController().signal, holds: () => {} }
 for (const input of [undefined, '\\n']) {
   const args = ['-c', ${JSON.stringify(`read -r line; ${script}`)}]
-  process.stdout.write((await system.spawn({ file: '/bin/sh', args, env: {}, input, ${more} }, leash)).output)
+  process.stdout.write((await system.spawn({ file: '/bin/sh', args, env: {}, input, ${more} }, control)).output)
 }`
   const args = ['-c', 'ulimit -Sn 2000; "$@"; exit', 'sh', process.execPath, '--input-type=module', '-e', program]
   return execFileSync('/bin/sh', args, { encoding: 'utf8', env }).trim().split('\n')

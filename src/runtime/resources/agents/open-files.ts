@@ -14,7 +14,7 @@ interface Limits {
 
 const RLIMIT_NOFILE = 7
 /** The default of Linux and systemd. */
-const usualLimit = 1024n
+const defaultLimit = 1024n
 let limits: Limits | null | undefined
 
 /** Lets a child inherit the agents' limit. `spawn` must not open a descriptor. */
@@ -45,7 +45,7 @@ function load(): Limits | null {
     prlimit(process.ppid, RLIMIT_NOFILE, null, parent)
     const [hard = 0n, parentSoft = 0n] = [own[1], parent[0]]
     // Node keeps no record of the limit that it was started with. A parent that has not raised its own still shows it.
-    const inherited = parent[1] === hard && parentSoft < hard ? parentSoft : usualLimit
+    const inherited = parent[1] === hard && parentSoft < hard ? parentSoft : defaultLimit
     const given = /^[1-9]\d*$/.exec(process.env.MUSTER_AGENT_NOFILE ?? '')?.[0]
     const soft = given === undefined ? inherited : BigInt(given)
     return { prlimit, own, agents: BigUint64Array.of(soft < hard ? soft : hard, hard) }

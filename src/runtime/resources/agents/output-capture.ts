@@ -1,40 +1,40 @@
 import type { Readable } from 'node:stream'
 
 /** The most output that is captured from each stream. */
-export const largest = 64 * 1024
+export const maxBytes = 64 * 1024
 
-export interface KeptOutput {
+export interface CapturedOutput {
   readonly text: () => string
   /** Reads the remaining output without throttling. Called when the program has exited. */
-  readonly hurry: () => void
+  readonly drain: () => void
 }
 
 /**
  * Captures the beginning or the end of a stream. Excess output is read at a limited rate and dropped: a program that prints endlessly
  * blocks on its pipe instead of keeping this process busy, and one that merely prints a lot still finishes.
  */
-export function keepOutput(stream: Readable, part: 'beginning' | 'end'): KeptOutput {
-  const room = part === 'beginning' ? largest : 2 * largest
-  let held = Buffer.alloc(0)
+export function captureOutput(stream: Readable, part: 'beginning' | 'end'): CapturedOutput {
+  const capacity = part === 'beginning' ? maxBytes : 2 * maxBytes
+  let buffer = Buffer.alloc(0)
   let size = 0
   let seen = 0
-  let hurried = false
+  let draining = false
 
   function take(bytes: Buffer): void {
-    if (held.length === 0) held = Buffer.allocUnsafe(room)
+    if (buffer.length === 0) buffer = Buffer.allocUnsafe(capacity)
     if (part === 'beginning') {
-      size += bytes.copy(held, size)
+      size += bytes.copy(buffer, size)
       return
     }
-    const last = bytes.subarray(-largest)
-    if (size + last.length > room) size = held.copy(held, 0, size - (largest - last.length), size)
-    size += last.copy(held, size)
+    const last = bytes.subarray(-maxBytes)
+    if (size + last.length > capacity) size = buffer.copy(buffer, 0, size - (maxBytes - last.length), size)
+    size += last.copy(buffer, size)
   }
 
   stream.on('data', (bytes: Buffer) => {
     take(bytes)
     seen += bytes.length
-    if (seen <= largest || hurried) return
+    if (seen <= maxBytes || draining) return
     stream.pause()
     setTimeout(() => stream.resume(), 10)
   })
@@ -42,9 +42,9 @@ export function keepOutput(stream: Readable, part: 'beginning' | 'end'): KeptOut
   stream.on('error', () => {})
 
   return {
-    text: () => held.toString('utf8', part === 'end' ? Math.max(0, size - largest) : 0, size),
-    hurry: () => {
-      hurried = true
+    text: () => buffer.toString('utf8', part === 'end' ? Math.max(0, size - maxBytes) : 0, size),
+    drain: () => {
+      draining = true
       stream.resume()
     },
   }

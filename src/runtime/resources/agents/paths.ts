@@ -2,7 +2,7 @@ import { accessSync, constants, statSync } from 'node:fs'
 import path from 'node:path'
 
 /** The folders in which agents are found, and the paths that are passed to them. */
-export interface Places {
+export interface AgentPaths {
   readonly find: typeof findIn
   /** Each has `resource.d/PROVIDER/TYPE`. */
   readonly ocfRoots: readonly string[]

@@ -52,7 +52,7 @@ let libc: Libc | null | undefined
  * Starts a program in a new session, without standard input. Node's `spawn` forks, which copies the page tables of the whole heap and
  * costs milliseconds for each monitor; `posix_spawn` does not. On any failure it returns undefined, and the caller uses Node's.
  */
-export function spawnLightly(
+export function posixSpawn(
   file: string,
   args: readonly string[],
   env: Readonly<Record<string, string>>,

@@ -5,13 +5,13 @@ import { hostname } from 'node:os'
  * The state of a pid; `hidden` means that the process exists but cannot be inspected. `since` distinguishes it from later processes with
  * the same pid: it is the boot id and the start time in ticks, or the start date on systems without /proc.
  */
-export type Life = { readonly kind: 'gone' | 'hidden' } | { readonly kind: 'there'; readonly since: string }
+export type ProcessState = { readonly kind: 'gone' | 'hidden' } | { readonly kind: 'running'; readonly since: string }
 
-export function lifeOf(pid: number): Life {
+export function processState(pid: number): ProcessState {
   if (!exists(pid)) return { kind: 'gone' }
-  const life = existsSync('/proc/self/stat') ? fromProc(pid) : fromPs(pid)
+  const found = existsSync('/proc/self/stat') ? fromProc(pid) : fromPs(pid)
   // The process may have exited between the two checks.
-  return life.kind === 'hidden' && !exists(pid) ? { kind: 'gone' } : life
+  return found.kind === 'hidden' && !exists(pid) ? { kind: 'gone' } : found
 }
 
 /** Works even if /proc hides the processes of other users. */
@@ -24,28 +24,28 @@ function exists(pid: number): boolean {
 }
 
 /** See proc(5), "/proc/pid/stat". A zombie without remaining threads holds no resources, so it counts as gone. */
-function fromProc(pid: number): Life {
-  const stat = content(`/proc/${pid}/stat`)
+function fromProc(pid: number): ProcessState {
+  const stat = readOptional(`/proc/${pid}/stat`)
   // The name of the program is in parentheses, and may have some itself.
   const fields = stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? []
   const [state, threads, since] = [fields[0], fields[17], fields[19]]
   if (since === undefined) return { kind: 'hidden' }
   if (state === 'X' || (state === 'Z' && Number(threads) <= 1)) return { kind: 'gone' }
-  return { kind: 'there', since: `${content('/proc/sys/kernel/random/boot_id')?.trim() ?? ''} ${since}` }
+  return { kind: 'running', since: `${readOptional('/proc/sys/kernel/random/boot_id')?.trim() ?? ''} ${since}` }
 }
 
-function fromPs(pid: number): Life {
+function fromPs(pid: number): ProcessState {
   // Loaded lazily, since this module accounts for much of the start-up time of a small agent.
   const { spawnSync } = process.getBuiltinModule('node:child_process')
   const env = { PATH: '/usr/bin:/bin', LC_ALL: 'C', TZ: 'UTC' }
-  const said = spawnSync('ps', ['-o', 'state=', '-o', 'lstart=', '-p', String(pid)], { env, encoding: 'utf8' }).stdout
-  const [state = '', ...date] = (said ?? '').trim().split(/\s+/)
+  const output = spawnSync('ps', ['-o', 'state=', '-o', 'lstart=', '-p', String(pid)], { env, encoding: 'utf8' }).stdout
+  const [state = '', ...date] = (output ?? '').trim().split(/\s+/)
   if (date.length === 0) return { kind: 'hidden' }
-  return state.startsWith('Z') ? { kind: 'gone' } : { kind: 'there', since: date.join(' ') }
+  return state.startsWith('Z') ? { kind: 'gone' } : { kind: 'running', since: date.join(' ') }
 }
 
 /** Identifies the scope in which pids are unique: the host name and, on Linux, the pid namespace. */
-export function whereabouts(): string {
+export function pidScope(): string {
   try {
     return `${hostname()} ${readlinkSync('/proc/self/ns/pid')}`
   } catch {
@@ -54,19 +54,19 @@ export function whereabouts(): string {
 }
 
 /** The pid and start time of this process, as a string for `hasExited`. */
-export function thisLife(): string {
-  const life = lifeOf(process.pid)
-  return `${process.pid} ${life.kind === 'there' ? life.since : ''}`
+export function ownIdentity(): string {
+  const found = processState(process.pid)
+  return `${process.pid} ${found.kind === 'running' ? found.since : ''}`
 }
 
 /** Whether the process that `ownIdentity` described has exited. */
-export function isOver(told: string): boolean {
-  const [pid = '', ...since] = told.split(' ')
-  const life = lifeOf(Number(pid))
-  return life.kind === 'gone' || (life.kind === 'there' && life.since !== since.join(' '))
+export function hasExited(identity: string): boolean {
+  const [pid = '', ...since] = identity.split(' ')
+  const found = processState(Number(pid))
+  return found.kind === 'gone' || (found.kind === 'running' && found.since !== since.join(' '))
 }
 
-function content(file: string): string | undefined {
+function readOptional(file: string): string | undefined {
   try {
     return readFileSync(file, 'utf8')
   } catch {

@@ -4,8 +4,8 @@ import type { Account } from '../../../os/accounts.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
 import type { InFlight } from './in-flight.ts'
-import { keepOutput } from './output-capture.ts'
-import { type Child, spawnLightly } from './posix-spawn.ts'
+import { captureOutput } from './output-capture.ts'
+import { type Child, posixSpawn } from './posix-spawn.ts'
 import { applyAgentLimit } from './open-files.ts'
 import { openPipe } from './pipes.ts'
 import type { Found } from './paths.ts'
@@ -31,7 +31,7 @@ export interface AgentSystem {
   readonly writePidFile: (file: string) => void
   /** An executable under the first of the roots that has it. */
   readonly find: (roots: readonly string[], ...names: readonly string[]) => Found
-  readonly spawn: (program: Program, leash: Leash) => Promise<Outcome>
+  readonly spawn: (program: Program, control: Leash) => Promise<Outcome>
   /** This and the following are absent in a simulation, which must not touch the real machine. */
   readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
   readonly installedTools?: () => ToolsOf
@@ -51,7 +51,7 @@ export interface Leash {
   /** Called for each program with a promise that resolves when its process has exited, even after the deadline. */
   readonly holds: (gone: Promise<void>) => void
   /** Receives the program's standard error, whatever the outcome. */
-  readonly hears?: (errors: string) => void
+  readonly onStderr?: (errors: string) => void
   /** Called with the pid of each process. The returned function is called when the process has exited. */
   readonly spawned?: (pid: number) => () => void
   /** Logs a warning, even if the action succeeds. */
@@ -69,27 +69,27 @@ export type Outcome =
   | { readonly kind: 'not started'; readonly code: string; readonly why: string }
 
 /** Milliseconds to wait after SIGKILL. A process that is blocked on a disk or a network file system may not exit. */
-const stuckAfter = 5_000
+const stuckAfterMs = 5_000
 /** How long output is read after an agent has exited. A daemon that the agent started may keep the pipes open indefinitely. */
-const lastWords = 50
+const drainMs = 50
 
-export function runProgram(program: Program, leash: Leash): Promise<Outcome> {
-  return leash.system.spawn(program, leash)
+export function runProgram(program: Program, control: Leash): Promise<Outcome> {
+  return control.system.spawn(program, control)
 }
 
 /**
  * Runs a program in its own process group. On timeout or cancellation the whole group gets SIGKILL. If an agent exits in time, the
  * daemons that it started keep running.
  */
-export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
-  if (leash.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
+export function spawnProgram(program: Program, control: Leash): Promise<Outcome> {
+  if (control.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
   const launched = launch(program)
   if ('kind' in launched) return Promise.resolve(launched)
   const { child, stdin, stdout, stderr } = launched
-  if (child.pid !== undefined && leash.spawned) child.once('exit', leash.spawned(child.pid))
-  const output = keepOutput(stdout, 'beginning')
-  const errors = keepOutput(stderr, 'end')
-  const errorText = () => leash.conceal?.(errors.text()) ?? errors.text()
+  if (child.pid !== undefined && control.spawned) child.once('exit', control.spawned(child.pid))
+  const output = captureOutput(stdout, 'beginning')
+  const errors = captureOutput(stderr, 'end')
+  const errorText = () => control.conceal?.(errors.text()) ?? errors.text()
   const closed = Promise.all([stdout, stderr].map(stream => new Promise(done => stream.once('close', done))))
   // The program may exit without reading its input.
   stdin?.on('error', () => {}).end(program.input)
@@ -98,24 +98,24 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
     let ending: 'timed out' | 'cancelled' | undefined
     let stuck: NodeJS.Timeout | undefined
     let gone = () => {}
-    leash.holds(new Promise<void>(done => (gone = done)))
+    control.holds(new Promise<void>(done => (gone = done)))
 
     const end = (why: 'timed out' | 'cancelled') => {
       if (ending !== undefined) return
       ending = why
       killGroup(child)
-      stuck = setTimeout(() => finish({ kind: why, stuck: true }), stuckAfter)
+      stuck = setTimeout(() => finish({ kind: why, stuck: true }), stuckAfterMs)
     }
     const cancel = () => end('cancelled')
-    const late = setTimeout(() => end('timed out'), Math.max(0, leash.until - leash.system.clock.now()))
-    leash.signal.addEventListener('abort', cancel)
+    const deadlineTimer = setTimeout(() => end('timed out'), Math.max(0, control.until - control.system.clock.now()))
+    control.signal.addEventListener('abort', cancel)
 
     function finish(outcome: Outcome): void {
-      clearTimeout(late)
+      clearTimeout(deadlineTimer)
       clearTimeout(stuck)
-      leash.signal.removeEventListener('abort', cancel)
+      control.signal.removeEventListener('abort', cancel)
       for (const stream of [stdin, stdout, stderr]) stream?.destroy()
-      leash.hears?.(errorText())
+      control.onStderr?.(errorText())
       resolve(outcome)
     }
 
@@ -125,14 +125,14 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
     })
     child.once('exit', (code: number | null, signal: string | null) => {
       gone()
-      clearTimeout(late)
+      clearTimeout(deadlineTimer)
       if (ending !== undefined) return finish({ kind: ending, stuck: false })
       if (code === null) return finish({ kind: 'killed', by: signal ?? 'a signal' })
-      output.hurry()
-      errors.hurry()
+      output.drain()
+      errors.drain()
       const exited = () => finish({ kind: 'exited', code, output: output.text(), errors: errorText() })
       // The event loop polls the pipes between a timer and `setImmediate`, so buffered output is still read.
-      const open = setTimeout(() => setImmediate(exited), lastWords)
+      const open = setTimeout(() => setImmediate(exited), drainMs)
       void closed.then(() => {
         clearTimeout(open)
         exited()
@@ -152,7 +152,7 @@ function launch({ file, args, env, input, account }: Program): Launched | Outcom
   const [out, err] = [openPipe(), openPipe()]
   try {
     if (out && err && input === undefined && !account) {
-      const child = spawnLightly(file, args, env, [out.writer, err.writer])
+      const child = posixSpawn(file, args, env, [out.writer, err.writer])
       if (child) return { child, stdout: out.reader, stderr: err.reader }
     }
     const stdin = input === undefined ? 'ignore' : 'pipe'

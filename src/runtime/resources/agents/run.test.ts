@@ -9,10 +9,10 @@ const installed = existsSync('/usr/lib/ocf/resource.d/heartbeat/Dummy')
 describe.skipIf(!installed)('ocf:heartbeat:Dummy (package resource-agents)', () => {
   test('starts, is monitored and stops', async () => {
     const { executor, folder } = bench()
-    const told = { ...dummy, parameters: new Map([['state', path.join(folder, 'dummy.state')]]) }
+    const given = { ...dummy, parameters: new Map([['state', path.join(folder, 'dummy.state')]]) }
     const codes: number[] = []
     for (const task of ['monitor', 'start', 'monitor', 'stop', 'monitor', 'stop', 'validate-all', 'sing']) {
-      const ended = await executor.run(operation(task, told))
+      const ended = await executor.run(operation(task, given))
       expect(ended.status).toBe(0)
       codes.push(ended.code)
     }
@@ -21,8 +21,8 @@ describe.skipIf(!installed)('ocf:heartbeat:Dummy (package resource-agents)', () 
 
   test('gives a reason when a recurring monitor does not find it', async () => {
     const { executor, folder } = bench()
-    const told = { ...dummy, interval: 10_000, parameters: new Map([['state', path.join(folder, 'dummy.state')]]) }
-    expect(await executor.run(operation('monitor', told))).toEqual({
+    const given = { ...dummy, interval: 10_000, parameters: new Map([['state', path.join(folder, 'dummy.state')]]) }
+    expect(await executor.run(operation('monitor', given))).toEqual({
       ...{ status: 0, code: 7 },
       reason: 'No process state file found',
     })
@@ -30,8 +30,8 @@ describe.skipIf(!installed)('ocf:heartbeat:Dummy (package resource-agents)', () 
 
   test('fails to start where it cannot keep its state', async () => {
     const { executor } = bench()
-    const told = { ...dummy, parameters: new Map([['state', '/nowhere/dummy.state']]) }
-    expect(await executor.run(operation('start', told))).toMatchObject({ status: 0, code: 1 })
+    const given = { ...dummy, parameters: new Map([['state', '/nowhere/dummy.state']]) }
+    expect(await executor.run(operation('start', given))).toMatchObject({ status: 0, code: 1 })
   })
 })
 
@@ -47,8 +47,8 @@ describe('an agent', () => {
     await executor.run(operation('monitor', { resource: 'web:1', interval: 10_000, parameters, meta }))
     expect(readFileSync(`${folder}/arguments`, 'utf8')).toBe('monitor\n')
     // The shell adds these two.
-    const told = readFileSync(`${folder}/env`, 'utf8').replace(/^(PWD|_|SHLVL|OLDPWD)=.*\n/gm, '')
-    expect(told.replaceAll(folder, 'FOLDER')).toBe(
+    const given = readFileSync(`${folder}/env`, 'utf8').replace(/^(PWD|_|SHLVL|OLDPWD)=.*\n/gm, '')
+    expect(given.replaceAll(folder, 'FOLDER')).toBe(
       [
         'HA_cluster_type=corosync',
         'HA_quorum_type=corosync',

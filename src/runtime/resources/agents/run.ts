@@ -4,12 +4,12 @@ import { fenceDevices } from './fence-devices.ts'
 import { type Agent, whyMissing } from './missing.ts'
 import { runOcf } from './ocf.ts'
 import { type Ended, type Fencing, type Operation, statuses } from './operation.ts'
-import type { Places } from './paths.ts'
+import type { AgentPaths } from './paths.ts'
 import type { AgentSystem, Leash } from './program.ts'
 import { runLsb, runService } from './services.ts'
 import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
-import { type Asked, cancelled, takeTurns, within } from './action-queue.ts'
+import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 
 export interface ExecutorOptions {
   readonly system?: AgentSystem
@@ -51,7 +51,7 @@ export const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sb
 
 export function createExecutor(options: ExecutorOptions): Executor {
   const { system = realAgents } = options
-  const places: Places = {
+  const paths: AgentPaths = {
     find: system.find,
     ocfRoots: options.ocfRoots ?? ['/usr/lib/ocf'],
     fenceFolders: options.fenceFolders ?? ['/usr/sbin'],
@@ -61,79 +61,79 @@ export function createExecutor(options: ExecutorOptions): Executor {
     state: options.state,
     ...(options.nodes !== undefined && { nodes: options.nodes }),
   }
-  const turns = takeTurns(system)
-  const devices = fenceDevices(places)
+  const actions = createActionQueue(system)
+  const devices = fenceDevices(paths)
   const inFlight = options.inFlight === undefined ? undefined : system.openInFlight?.(options.inFlight, options.log)
   for (const { resource, task, left, gone } of inFlight?.orphans ?? []) {
     options.log(`${task} of ${resource} is still running from before the restart: its next action waits for it`)
-    void turns.take({ resource, task, interval: 0, timeout: left }, async ({ holds, signal }) => {
+    void actions.enqueue({ resource, task, interval: 0, timeout: left }, async ({ holds, signal }) => {
       holds(gone)
       await within(system.clock, gone, left, signal)
       return cancelled
     })
   }
 
-  async function work(operation: Operation, leash: Leash): Promise<Ended> {
+  async function work(operation: Operation, control: Leash): Promise<Ended> {
     switch (operation.standard) {
       case 'ocf':
-        return runOcf(operation, places, leash)
+        return runOcf(operation, paths, control)
       case 'systemd':
-        return runSystemd(operation, places, leash)
+        return runSystemd(operation, paths, control)
       case 'lsb':
-        return runLsb(operation, places, leash)
+        return runLsb(operation, paths, control)
       case 'service':
-        return runService(operation, places, leash)
+        return runService(operation, paths, control)
       case 'stonith':
-        return devices.run(operation, leash)
+        return devices.run(operation, control)
       default:
         return notInstalled(`resource class '${operation.standard}' is not supported`)
     }
   }
 
   /** Queues an action, and logs the agent's standard error if it fails. */
-  async function take(asked: Asked, parameters: Operation['parameters'], work: Work): Promise<Ended> {
-    const { resource, task, timeout } = asked
+  async function enqueue(request: ActionRequest, parameters: Operation['parameters'], work: Work): Promise<Ended> {
+    const { resource, task, timeout } = request
     const warn = (line: string) => options.log(`${resource} ${task}: ${line}`)
-    let said = ''
-    const hears = (errors: string) => {
-      said = errors
+    let stderr = ''
+    const onStderr = (errors: string) => {
+      stderr = errors
     }
     const changes = !['monitor', 'meta-data'].includes(task)
     const recorded = inFlight && changes && { spawned: (pid: number) => inFlight.record(pid, resource, task, timeout) }
     const conceal = concealing(parameters)
-    const ended = await turns.take(asked, leash => work({ ...leash, hears, warn, conceal, ...recorded }))
-    const fine = ended.status === statuses.done && !failures.includes(ended.code)
-    if (!fine) for (const line of lastLines(said)) warn(line)
+    const ended = await actions.enqueue(request, control => work({ ...control, onStderr, warn, conceal, ...recorded }))
+    const succeeded = ended.status === statuses.done && !failures.includes(ended.code)
+    if (!succeeded) for (const line of lastLines(stderr)) warn(line)
     return ended
   }
 
   return {
     run: operation => {
       const { resource, task, interval } = operation
-      const timeout = boundedTime(operation.timeout)
-      return take({ resource, task, interval, timeout }, operation.parameters, leash =>
-        work({ ...operation, timeout }, leash),
+      const timeout = boundedTimeout(operation.timeout)
+      return enqueue({ resource, task, interval, timeout }, operation.parameters, control =>
+        work({ ...operation, timeout }, control),
       )
     },
     // A device fences one node at a time, but does not wait for its own monitor or start, which may hang.
     fence: fencing => {
-      const timeout = boundedTime(fencing.timeout)
+      const timeout = boundedTimeout(fencing.timeout)
       const { device, action } = fencing
-      const asked = {
+      const request = {
         resource: device.resource,
         queue: `fencing by ${device.resource}`,
         task: action,
         interval: 0,
         timeout,
       }
-      return take(asked, device.parameters, leash => devices.fence({ ...fencing, timeout }, leash))
+      return enqueue(request, device.parameters, control => devices.fence({ ...fencing, timeout }, control))
     },
-    whyMissing: agent => whyMissing(agent, places),
-    close: turns.close,
+    whyMissing: agent => whyMissing(agent, paths),
+    close: actions.close,
   }
 }
 
-type Work = (leash: Leash) => Promise<Ended>
+type Work = (control: Leash) => Promise<Ended>
 
 /** The exit codes that are failures. Not running, promoted and degraded are valid states. */
 const failures: readonly number[] = [1, 2, 3, 4, 5, 6, 9]
@@ -147,9 +147,9 @@ function lastLines(text: string): string[] {
 }
 
 /** Applies to an action without a timeout. It is the default of the cluster option `default-action-timeout`. */
-const usualTimeout = 20_000
-const longestTimer = 2 ** 31 - 1
+const defaultTimeoutMs = 20_000
+const maxTimerMs = 2 ** 31 - 1
 
-function boundedTime(ms: number): number {
-  return ms > 0 ? Math.min(ms, longestTimer) : usualTimeout
+function boundedTimeout(ms: number): number {
+  return ms > 0 ? Math.min(ms, maxTimerMs) : defaultTimeoutMs
 }

@@ -24,16 +24,16 @@ function systemd() {
         exit 3;;
     esac`,
   )
-  return { ...all, asked: () => readFileSync(`${all.folder}/asked`, 'utf8').trim().split('\n') }
+  return { ...all, calls: () => readFileSync(`${all.folder}/asked`, 'utf8').trim().split('\n') }
 }
 
 test('a unit of systemd is started, and done when it is active', async () => {
-  const { executor, asked } = systemd()
+  const { executor, calls } = systemd()
   const codes: number[] = []
   for (const task of ['monitor', 'start', 'monitor', 'stop', 'monitor'])
     codes.push((await executor.run(operation(task, unit))).code)
   expect(codes).toEqual([7, 0, 0, 0, 7])
-  expect(asked().slice(0, 4)).toEqual(
+  expect(calls().slice(0, 4)).toEqual(
     ['is-active', 'start', 'is-active', 'is-active'].map(verb => `${verb} web.service`),
   )
 })
@@ -46,13 +46,13 @@ test('a unit that does not stay active has failed to start', async () => {
 })
 
 test('a missing unit is not installed, and its stop succeeds', async () => {
-  const { executor, asked } = systemd()
+  const { executor, calls } = systemd()
   const absent = { ...unit, type: 'absent' }
   expect(await executor.run(operation('start', absent))).toMatchObject({ status: 7, code: 5 })
   expect(await executor.run(operation('stop', absent))).toEqual({ status: 0, code: 0 })
   for (const type of ['--all', 'we*', 'a b'])
     expect(await executor.run(operation('stop', { ...unit, type }))).toMatchObject({ status: 7, code: 5 })
-  expect(asked()).toEqual(['start absent', 'stop absent'])
+  expect(calls()).toEqual(['start absent', 'stop absent'])
 })
 
 test('where systemd does not answer, a unit is neither running nor stopped', async () => {
@@ -79,9 +79,9 @@ test.each([
 })
 
 test('a service without an init script is a unit of systemd', async () => {
-  const { executor, asked } = systemd()
+  const { executor, calls } = systemd()
   expect((await executor.run(operation('start', { ...unit, standard: 'service' }))).code).toBe(0)
-  expect(asked()[0]).toBe('start web.service')
+  expect(calls()[0]).toBe('start web.service')
 })
 
 test('systemd does not restart a service between its start and its stop', async () => {

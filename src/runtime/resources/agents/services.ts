@@ -1,25 +1,25 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { endedOf, notInstalled } from './ended.ts'
+import { resultOf, notInstalled } from './ended.ts'
 import { codes, type Ended, type Operation } from './operation.ts'
-import type { Places } from './paths.ts'
+import type { AgentPaths } from './paths.ts'
 import { type Leash, runProgram } from './program.ts'
 import { runSystemd } from './systemd.ts'
 
 /** The standard `service` uses the init script of that name if there is one, and otherwise the systemd unit. */
-export function runService(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
-  const script = path.join(places.initFolder, path.basename(operation.type))
-  return existsSync(script) ? runLsb(operation, places, leash) : runSystemd(operation, places, leash)
+export function runService(operation: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
+  const script = path.join(paths.initFolder, path.basename(operation.type))
+  return existsSync(script) ? runLsb(operation, paths, control) : runSystemd(operation, paths, control)
 }
 
 /** Runs an init script, for which `monitor` is called `status` (LSB 5.0, "Init Script Actions"). */
-export async function runLsb(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
+export async function runLsb(operation: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
   const { type, task, timeout } = operation
-  const found = places.find([places.initFolder], type)
+  const found = paths.find([paths.initFolder], type)
   if ('why' in found) return notInstalled(found.why)
   const args = [task === 'monitor' ? 'status' : task]
-  const outcome = await runProgram({ file: found.file, args, env: { PATH: places.path, LC_ALL: 'C' } }, leash)
-  return endedOf(outcome, task, timeout, task === 'monitor' ? lsbStatus : code => (code <= 7 ? code : codes.generic))
+  const outcome = await runProgram({ file: found.file, args, env: { PATH: paths.path, LC_ALL: 'C' } }, control)
+  return resultOf(outcome, task, timeout, task === 'monitor' ? lsbStatus : code => (code <= 7 ? code : codes.generic))
 }
 
 /** Maps the exit code of `status` to OCF. A dead service with a stale pid or lock file (1, 2) is not running. */

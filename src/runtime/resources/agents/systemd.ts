@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { endedOf, notInstalled, unimplemented } from './ended.ts'
+import { resultOf, notInstalled, unimplemented } from './ended.ts'
 import { codes, type Ended, type Operation, statuses } from './operation.ts'
 import { pause } from './pause.ts'
-import type { Places } from './paths.ts'
+import type { AgentPaths } from './paths.ts'
 import { type Leash, type Outcome, runProgram } from './program.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */
@@ -13,22 +13,22 @@ const noSuchUnit = 5
  * Recovery is the cluster's decision: a unit that systemd restarts hides its failures, and may come back after the cluster has
  * started it elsewhere. So a service has an override from before its start until it has stopped.
  */
-export async function runSystemd(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
+export async function runSystemd(operation: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
   const { type, task, timeout } = operation
   if (!/^[\w:.@\\][\w:.@\\-]*$/.test(type)) return notInstalled(`'${type}' is not a valid systemd unit name`)
-  const override = overrideOf(type, leash.system.unitFolder)
-  const reload = () => systemctl(['daemon-reload'], places, leash)
-  if (override && task === 'start' && written(override, leash)) {
+  const override = overrideOf(type, control.system.unitFolder)
+  const reload = () => systemctl(['daemon-reload'], paths, control)
+  if (override && task === 'start' && written(override, control)) {
     const outcome = await reload()
-    if (outcome.kind !== 'exited') return endedOf(outcome, task, timeout, () => codes.generic)
+    if (outcome.kind !== 'exited') return resultOf(outcome, task, timeout, () => codes.generic)
   }
-  const ended = await runUnit(operation, places, leash)
+  const ended = await runUnit(operation, paths, control)
   if (override && task === 'stop' && ended.code === codes.ok && removed(override)) await reload()
   return ended
 }
 
-function systemctl(args: readonly string[], places: Places, leash: Leash): Promise<Outcome> {
-  return runProgram({ file: 'systemctl', args, env: { PATH: places.path, LC_ALL: 'C' } }, leash)
+function systemctl(args: readonly string[], paths: AgentPaths, control: Leash): Promise<Outcome> {
+  return runProgram({ file: 'systemctl', args, env: { PATH: paths.path, LC_ALL: 'C' } }, control)
 }
 
 /** The path of the unit's override. Undefined for units that are not services, and on machines that do not run systemd. */
@@ -61,9 +61,9 @@ function removed(override: string): boolean {
 }
 
 /** After a start or stop, polls `is-active` until the state is stable, since the unit may fail right after a successful command. */
-async function runUnit({ type, task, timeout }: Operation, places: Places, leash: Leash): Promise<Ended> {
-  const call = (verb: string) => systemctl([verb, type], places, leash)
-  const ended = (outcome: Outcome) => endedOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
+async function runUnit({ type, task, timeout }: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
+  const call = (verb: string) => systemctl([verb, type], paths, control)
+  const ended = (outcome: Outcome) => resultOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
 
   if (task === 'start' || task === 'stop') {
     const outcome = await call(task)
@@ -82,7 +82,7 @@ async function runUnit({ type, task, timeout }: Operation, places: Places, leash
     const active = ['active', 'reloading', 'refreshing'].includes(state)
     const changing = ['activating', 'deactivating', 'maintenance'].includes(state)
     if (!changing && !(task === 'stop' && active)) return settled(task, type, state, active)
-    await pause(Math.min(ms, leash.until - leash.system.clock.now()), leash)
+    await pause(Math.min(ms, control.until - control.system.clock.now()), control)
   }
 }
 

@@ -7,7 +7,7 @@ import { findIn } from './paths.ts'
 /** Matches the tools that Muster lacks, and tools that are called by their absolute path under /usr/sbin. */
 const tools =
   /\bcrm_(?:ticket|simulate|failcount|standby|shadow)\b|\/usr\/sbin\/(?:crm_\w+|attrd_updater|cibadmin|crmadmin|stonith_admin)\b/g
-const largest = 1024 * 1024
+const maxBytes = 1024 * 1024
 
 /** Searches the text of installed agents, without running them. Calls in the libraries of an agent are not found. */
 export function installedTools(root = '/usr/lib/ocf'): ToolsOf {
@@ -23,7 +23,7 @@ export function installedTools(root = '/usr/lib/ocf'): ToolsOf {
 /** The text of an agent without its comments and descriptions. */
 function codeOf(file: string): string {
   try {
-    return statSync(file).size > largest ? '' : readFileSync(file, 'latin1').replace(/^[ \t]*#.*|<longdesc[^<]*/gm, '')
+    return statSync(file).size > maxBytes ? '' : readFileSync(file, 'latin1').replace(/^[ \t]*#.*|<longdesc[^<]*/gm, '')
   } catch {
     return ''
   }

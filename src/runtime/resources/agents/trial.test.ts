@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { lifeOf } from './process-identity.ts'
+import { processState } from './process-identity.ts'
 import type { Operation } from './operation.ts'
 import { shippedAgent } from './shipped.ts'
 import { bench, operation } from './testing/operations.ts'
@@ -11,10 +11,10 @@ import { bench, operation } from './testing/operations.ts'
 function trial(parameters: Readonly<Record<string, string>> = {}, more: Partial<Operation> = {}) {
   const { executor, folder } = bench()
   const all = new Map(Object.entries({ state: `${folder}/`, journal: `${folder}/journal`, ...parameters }))
-  const told = { provider: 'muster', type: 'Trial', parameters: all, ...more }
+  const defaults = { provider: 'muster', type: 'Trial', parameters: all, ...more }
   return {
     folder,
-    run: (task: string, changed: Partial<Operation> = {}) => executor.run(operation(task, { ...told, ...changed })),
+    run: (task: string, changed: Partial<Operation> = {}) => executor.run(operation(task, { ...defaults, ...changed })),
     journal: () => readFileSync(`${folder}/journal`, 'utf8'),
   }
 }
@@ -64,8 +64,8 @@ test('Trial no longer runs when the process that started it has ended', async ()
   const { run, folder } = trial()
   const node = spawn(process.execPath, ['-e', "console.log(''); setInterval(() => {}, 1000)"])
   await once(node.stdout, 'data')
-  const life = lifeOf(node.pid ?? 0)
-  writeFileSync(`${folder}/alpha.web`, `${node.pid} ${life.kind === 'there' ? life.since : ''}`)
+  const identity = processState(node.pid ?? 0)
+  writeFileSync(`${folder}/alpha.web`, `${node.pid} ${identity.kind === 'running' ? identity.since : ''}`)
   expect((await run('monitor')).code).toBe(0)
   node.kill('SIGKILL')
   await once(node, 'exit')

@@ -3,7 +3,7 @@ import { hostname, tmpdir, userInfo } from 'node:os'
 import path from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { makeTrustedFolder } from '../../../os/trust.ts'
-import { isOver } from './process-identity.ts'
+import { hasExited } from './process-identity.ts'
 
 /**
  * The resource agent `ocf:muster:Trial`: a dummy resource that only records whether it is running, and when it started and stopped. It
@@ -84,7 +84,7 @@ const node = env.OCF_RESKEY_CRM_meta_on_node ?? hostname()
 const { OCF_RESKEY_journal: journal, OCF_RESKEY_fail: fail = '', OCF_RESKEY_delay: delay = '0' } = env
 const task = process.argv[2] ?? ''
 /** The `ownIdentity` of the node that runs this agent, or empty under another resource manager. */
-const life = env.MUSTER_LIFE ?? ''
+const nodeIdentity = env.MUSTER_LIFE ?? ''
 
 /** A failure with an OCF exit code and an exit reason. */
 class Failure extends Error {
@@ -133,12 +133,12 @@ async function act(): Promise<number> {
 async function change(to: 'start' | 'stop'): Promise<void> {
   const state = stateFile()
   const wanted = to === 'start'
-  if (runs(state) === wanted) return
+  if (isRunning(state) === wanted) return
   failIfAsked(to)
   await wait(milliseconds())
   // Simulates a power loss: an action has no effect if its node has exited in the meantime.
-  if (life !== '' && isOver(life)) throw new Failure(generic, 'its node has ended')
-  if (wanted) writeFileSync(state, life)
+  if (nodeIdentity !== '' && hasExited(nodeIdentity)) throw new Failure(generic, 'its node has ended')
+  if (wanted) writeFileSync(state, nodeIdentity)
   else rmSync(state, { force: true })
   // Each line is appended by a single write, so nodes can share a journal.
   if (journal) appendFileSync(journal, `${new Date().toISOString()} ${node} ${instance} ${to}\n`)
@@ -150,7 +150,7 @@ function noteStop(): void {
 }
 
 function monitor(state: string): number {
-  if (!runs(state)) {
+  if (!isRunning(state)) {
     if (env.OCF_RESKEY_CRM_meta_interval === '0') return notRunning
     throw new Failure(notRunning, `${state} is not there, or its node has ended`)
   }
@@ -159,10 +159,10 @@ function monitor(state: string): number {
 }
 
 /** The resource runs if its state file exists and the node that started it, if recorded, is still alive. */
-function runs(state: string): boolean {
+function isRunning(state: string): boolean {
   if (!existsSync(state)) return false
   const starter = readFileSync(state, 'utf8')
-  return starter === '' || !isOver(starter)
+  return starter === '' || !hasExited(starter)
 }
 
 function stateFile(): string {

@@ -33,7 +33,7 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
     if (read.alerts.length > 0) for (const event of events()) send(read.alerts, event)
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Run: signal => began.set(keyOf((signal as Run).job), clock.now()),
     Announce: signal => {
       const { word } = signal as Announce
@@ -57,5 +57,5 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
       seen = now
     },
   }
-  return { hears: kind => hearers[kind] }
+  return { hears: kind => signalHandlers[kind] }
 }

@@ -18,8 +18,8 @@ export interface Alert {
   readonly selects: (event: AlertEvent) => boolean
 }
 
-const usualTimeout = 30_000
-const longestTimer = 2 ** 31 - 1
+const defaultTimeoutMs = 30_000
+const maxTimerMs = 2 ** 31 - 1
 
 /** The `alerts` of a CIB. The attributes of a recipient override those of its alert. */
 export function alertsOf(document: Document): readonly Alert[] {
@@ -35,7 +35,7 @@ export function alertsOf(document: Document): readonly Alert[] {
         id: alert.attributes.id ?? '',
         path: alert.attributes.path ?? '',
         recipient: recipient?.attributes.value,
-        timeout: timeout > 0 ? Math.min(timeout, longestTimer) : usualTimeout,
+        timeout: timeout > 0 ? Math.min(timeout, maxTimerMs) : defaultTimeoutMs,
         timestampFormat: meta.get('timestamp-format') ?? '%H:%M:%S.%06N',
         environment: new Map(both('instance_attributes')),
         selects: (event: AlertEvent) => selects(within(alert, 'select'), event),

@@ -1,10 +1,10 @@
 import path from 'node:path'
 import { concealing, isWebhook } from '../../../formats/cib/secrets.ts'
-import { endedOf } from '../agents/ended.ts'
+import { resultOf } from '../agents/ended.ts'
 import { type AgentSystem, type Leash, runProgram } from '../agents/program.ts'
 import { systemPath } from '../agents/run.ts'
 import { realAgents } from '../agents/system.ts'
-import { limited } from '../concurrency-limit.ts'
+import { limitConcurrency } from '../concurrency-limit.ts'
 import type { Alert } from './configured.ts'
 import type { AlertEvent } from './events.ts'
 
@@ -17,50 +17,50 @@ export interface AlertSender {
 
 /** The Pacemaker release whose variables are provided. Alert agents refuse to run without a version. */
 const version = '2.1.5'
-const atOnce = 4
-const mostWaiting = 1_000
-const lastMoment = 2_000
+const maxConcurrent = 4
+const maxPending = 1_000
+const closeGraceMs = 2_000
 
 export function createAlertSender(
   log: (text: string) => void,
   run = runProgram,
   system: AgentSystem = realAgents,
 ): AlertSender {
-  const inPlace = limited(atOnce)
+  const withSlot = limitConcurrency(maxConcurrent)
   const closing = new AbortController()
-  const underWay = new Set<Promise<void>>()
-  const usual = { PATH: systemPath, LC_ALL: 'C', ...(process.env.TZ !== undefined && { TZ: process.env.TZ }) }
+  const pending = new Set<Promise<void>>()
+  const baseEnv = { PATH: systemPath, LC_ALL: 'C', ...(process.env.TZ !== undefined && { TZ: process.env.TZ }) }
   let sequence = 0
 
   /** `timestamp-format` is defined as that of date(1). */
-  async function timestamp(at: number, format: string, leash: Leash): Promise<string> {
-    const said = await run(
-      { file: 'date', args: ['-d', `@${(at / 1000).toFixed(3)}`, `+${format}`], env: usual },
-      leash,
+  async function timestamp(at: number, format: string, control: Leash): Promise<string> {
+    const outcome = await run(
+      { file: 'date', args: ['-d', `@${(at / 1000).toFixed(3)}`, `+${format}`], env: baseEnv },
+      control,
     )
-    return said.kind === 'exited' && said.code === 0 ? said.output.replace(/\n$/, '') : new Date(at).toISOString()
+    return outcome.kind === 'exited' && outcome.code === 0 ? outcome.output.replace(/\n$/, '') : new Date(at).toISOString()
   }
 
   async function call(alert: Alert, event: AlertEvent, at: number): Promise<void> {
     if (!path.isAbsolute(alert.path)) return log(`${alert.id}: its path "${alert.path}" is not absolute`)
-    const leash = { system, until: system.clock.now() + alert.timeout, signal: closing.signal, holds: () => undefined }
-    const told = {
+    const control = { system, until: system.clock.now() + alert.timeout, signal: closing.signal, holds: () => undefined }
+    const fields = {
       ...event,
       ...(alert.recipient !== undefined && { recipient: alert.recipient }),
       version,
-      timestamp: await timestamp(at, alert.timestampFormat, leash),
+      timestamp: await timestamp(at, alert.timestampFormat, control),
       timestamp_epoch: Math.floor(at / 1000),
       timestamp_usec: (at % 1000) * 1000,
     }
-    const variables = Object.entries(told).map(([name, value]) => [`CRM_alert_${name}`, String(value)])
-    const env = { ...usual, ...Object.fromEntries([...alert.environment, ...variables]) }
+    const variables = Object.entries(fields).map(([name, value]) => [`CRM_alert_${name}`, String(value)])
+    const env = { ...baseEnv, ...Object.fromEntries([...alert.environment, ...variables]) }
     const { recipient = '' } = alert
     const conceal = concealing([...alert.environment, [isWebhook(recipient) ? 'webhook' : 'recipient', recipient]])
     const outcome = await run(
       { file: alert.path, args: [], env, account: system.alertAccount?.() },
-      { ...leash, conceal },
+      { ...control, conceal },
     )
-    const { code, reason } = endedOf(outcome, alert.path, alert.timeout, exit => exit)
+    const { code, reason } = resultOf(outcome, alert.path, alert.timeout, exit => exit)
     if (code !== 0) log(`${alert.id}: ${reason ?? `${alert.path} failed with ${code}`}`)
   }
 
@@ -69,17 +69,17 @@ export function createAlertSender(
       const at = system.clock.wall()
       for (const alert of alerts.filter(one => one.selects(event))) {
         const numbered = { ...event, node_sequence: ++sequence }
-        if (underWay.size >= mostWaiting) {
-          log(`${alert.id}: an event is dropped, since ${mostWaiting} are waiting`)
+        if (pending.size >= maxPending) {
+          log(`${alert.id}: an event is dropped, since ${maxPending} are waiting`)
           continue
         }
-        const sent = inPlace(() => call(alert, numbered, at)).finally(() => underWay.delete(sent))
-        underWay.add(sent)
+        const sent = withSlot(() => call(alert, numbered, at)).finally(() => pending.delete(sent))
+        pending.add(sent)
       }
     },
     close: async () => {
-      const cancel = system.clock.after(lastMoment, () => closing.abort())
-      await Promise.all(underWay)
+      const cancel = system.clock.after(closeGraceMs, () => closing.abort())
+      await Promise.all(pending)
       cancel()
     },
   }

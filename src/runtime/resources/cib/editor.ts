@@ -51,9 +51,9 @@ export interface EditorOptions {
 }
 
 /** No attempt begins later than this after the request. */
-const patienceMs = 15_000
-const longestStallMs = 200
-const longestSummary = 200
+const retryForMs = 15_000
+const maxStallMs = 200
+const maxSummaryLength = 200
 
 export function createEditor(
   { node, state, members, revise }: EditorOptions,
@@ -106,9 +106,9 @@ export function createEditor(
     const proposal = outdated ? unchanged : propose(before, request)
     if ('error' in proposal) return proposal
     // Compiling a large CIB has delayed the token, and applying it will do so again. Let the token circulate in between.
-    if (clock.now() - began > longestStallMs) await new Promise<void>(resolve => clock.after(longestStallMs, resolve))
+    if (clock.now() - began > maxStallMs) await new Promise<void>(resolve => clock.after(maxStallMs, resolve))
     const { content, changed, undo, warnings } = proposal
-    const summary = printable(request.summary).slice(0, longestSummary)
+    const summary = printable(request.summary).slice(0, maxSummaryLength)
     const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })
     // The epoch distinguishes the token from those of an earlier process, even if the clock was set back.
     const token = `${epoch}-${Math.floor(clock.wall())}-${++count}`
@@ -123,12 +123,12 @@ export function createEditor(
     }
   }
 
-  async function persist(request: EditRequest, deadline: number): Promise<EditResult> {
+  async function retry(request: EditRequest, deadline: number): Promise<EditResult> {
     while (clock.now() < deadline) {
       const result = await attempt(request)
       if (result) return result
     }
-    return { error: `other changes of the CIB came first for ${patienceMs / 1000} s: this one was not made` }
+    return { error: `other changes of the CIB came first for ${retryForMs / 1000} s: this one was not made` }
   }
 
   return {
@@ -140,8 +140,8 @@ export function createEditor(
       return 'error' in made ? made : { xml: printVerbatim(made.result), epoch, warnings: made.warnings }
     },
     edit: request => {
-      const deadline = clock.now() + patienceMs
-      const result = queue.then(() => persist(request, deadline))
+      const deadline = clock.now() + retryForMs
+      const result = queue.then(() => retry(request, deadline))
       queue = result.catch(() => undefined)
       return result
     },

@@ -7,7 +7,7 @@ import { treeOf } from '../configuration.ts'
 import { withStandby } from './pairs.ts'
 
 /** Attributes of the root element that describe the state of a cluster rather than its configuration. */
-const momentary: ReadonlySet<string> = new Set([
+const volatileAttributes: ReadonlySet<string> = new Set([
   ...['epoch', 'num_updates', 'have-quorum', 'dc-uuid', 'execution-date', 'no-quorum-panic'],
   ...['cib-last-written', 'update-origin', 'update-client', 'update-user'],
 ])
@@ -44,7 +44,7 @@ export function oldestEpoch(configuration: Configuration): number {
 
 /** Removes the status section and the volatile attributes, which are not stored. */
 export function storable(root: Element): Element {
-  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !momentary.has(name)))
+  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !volatileAttributes.has(name)))
   return { ...root, attributes, children: root.children.filter(one => one.name !== 'status') }
 }
 

@@ -2,7 +2,7 @@ import type { Cluster } from '../../../../gen/cluster.ts'
 import { printable } from '../agents/ended.ts'
 import type { Executor } from '../agents/run.ts'
 
-const mostNamed = 10
+const maxNamed = 10
 
 /** Returns a warning for each primitive that is new or has a new agent, if this node lacks the agent. */
 export function missingAgents(before: Cluster, after: Cluster, { whyMissing }: Executor): readonly string[] {
@@ -15,8 +15,8 @@ export function missingAgents(before: Cluster, after: Cluster, { whyMissing }: E
   })
   if (found.length === 0) return []
   return [
-    ...found.slice(0, mostNamed),
-    ...(found.length > mostNamed ? [`the same goes for ${found.length - mostNamed} more resources`] : []),
+    ...found.slice(0, maxNamed),
+    ...(found.length > maxNamed ? [`the same goes for ${found.length - maxNamed} more resources`] : []),
     'without its agent a resource can neither start nor stop, and a failed stop gets the node fenced',
   ]
 }

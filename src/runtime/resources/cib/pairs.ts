@@ -28,27 +28,27 @@ export function nodeIn(root: Element, name: string | undefined): Element | undef
 export function withPair(root: Element, pair: Pair, label: string = pair.name): Element {
   const { section, name, value } = pair
   const node = section === 'nodes' ? nodeIn(root, pair.node) : undefined
-  const [kind, usual] = node
+  const [kind, defaultSetId] = node
     ? ['instance_attributes', `nodes-${node.attributes.id}`]
     : section === 'crm_config'
       ? ['cluster_property_set', 'cib-bootstrap-options']
       : ['meta_attributes', `${section}-options`]
-  const isIt = (one: Element) => one.name === 'nvpair' && one.attributes.name === name
-  const counts = (set: Element) =>
+  const isPair = (one: Element) => one.name === 'nvpair' && one.attributes.name === name
+  const isEligible = (set: Element) =>
     pair.set ? set.attributes.id === sanitisedId(pair.set) : !within(set, 'rule') && !set.attributes['id-ref']
 
   function changed(holder: Element): Element {
-    const sets = childrenOf(holder, kind).filter(counts)
-    const found = sets.flatMap(set => set.children.filter(isIt))
+    const sets = childrenOf(holder, kind).filter(isEligible)
+    const found = sets.flatMap(set => set.children.filter(isPair))
     if (found.length === 0 && value !== null)
       return added(
         holder,
-        sets.find(one => one.attributes.id === usual) ?? (section === 'crm_config' && !pair.set ? undefined : sets[0]),
+        sets.find(one => one.attributes.id === defaultSetId) ?? (section === 'crm_config' && !pair.set ? undefined : sets[0]),
         value,
       )
     if (found.every(one => one.attributes.value === value)) return holder
     const now = (one: Element) =>
-      !isIt(one) ? [one] : value === null ? [] : [{ ...one, attributes: { ...one.attributes, value } }]
+      !isPair(one) ? [one] : value === null ? [] : [{ ...one, attributes: { ...one.attributes, value } }]
     return {
       ...holder,
       children: holder.children.map(set =>
@@ -58,8 +58,8 @@ export function withPair(root: Element, pair: Pair, label: string = pair.name): 
   }
 
   function added(holder: Element, found: Element | undefined, text: string): Element {
-    const set = found ?? element(kind, { id: pair.set ? sanitisedId(pair.set) : freeId(root, usual) })
-    const made = element('nvpair', { id: freeId(root, `${set.attributes.id ?? usual}-${label}`), name, value: text })
+    const set = found ?? element(kind, { id: pair.set ? sanitisedId(pair.set) : freeId(root, defaultSetId) })
+    const made = element('nvpair', { id: freeId(root, `${set.attributes.id ?? defaultSetId}-${label}`), name, value: text })
     return replacing(holder, found, { ...set, children: [...set.children, made] })
   }
 

@@ -12,7 +12,7 @@ import { withPair, withStandby } from '../cib/pairs.ts'
 export type EditCommand = Omit<Extract<Request, { readonly do: 'resources-edit' }>, 'do' | 'dryRun'>
 
 /** Adapts an edit to `EditRequest.change`. `prepare` adds the status, for edits that depend on it. */
-export function changeBy(edit: Edit, prepare: Edit = root => root): EditRequest['change'] {
+export function asChange(edit: Edit, prepare: Edit = root => root): EditRequest['change'] {
   const configurationIn = (root: Element): string => printVerbatim(within(root, 'configuration') ?? root)
   return root => {
     try {
@@ -31,7 +31,7 @@ export function editRequestOf(command: EditCommand, withStatus: Edit): EditReque
   return {
     summary: summaryOf(command),
     epoch: command.epoch,
-    change: changeBy(root => edited(root, command), placing ? withStatus : undefined),
+    change: asChange(root => edited(root, command), placing ? withStatus : undefined),
   }
 }
 

@@ -5,10 +5,10 @@ import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
 import type { Editor, EditRequest } from '../cib/editor.ts'
 import type { Result } from '../requests.ts'
 import type { ResourceStatus } from '../status.ts'
-import { changeBy } from './edits.ts'
-import { pendingText, until, type Watched } from './wait.ts'
+import { asChange } from './edits.ts'
+import { pendingText, until, type NodeView } from './wait.ts'
 
-export interface Restarting extends Watched {
+export interface RestartContext extends NodeView {
   readonly editor: Editor
   readonly withStatus: Edit
   /** Whether the node is shutting down. It must not leave the resource stopped. */
@@ -20,7 +20,7 @@ export interface Restarting extends Watched {
 export function stopRequestOf({ resource, node }: Placement, withStatus: Edit): EditRequest {
   return {
     summary: `restart ${resource}${node === undefined ? '' : ` on ${node}`}: stop`,
-    change: changeBy(
+    change: asChange(
       root => stoppedForRestart(root, { resource, node: node && unameOf(nodeIn(root, node)) }),
       withStatus,
     ),
@@ -31,27 +31,27 @@ export function stopRequestOf({ resource, node }: Placement, withStatus: Edit): 
  * Stops a resource by a CIB change and then reverts the change, as `crm_resource --restart` does. The node does this rather than the
  * client, so only a crash of the node or a loss of quorum can leave it half done. The status on every node then reports that.
  */
-export async function restart(around: Restarting, given: Placement, timeoutMs: number): Promise<Result> {
-  const { editor, clock, status, isIdle, isLeaving } = around
+export async function restart(context: RestartContext, given: Placement, timeoutMs: number): Promise<Result> {
+  const { editor, clock, status, isIdle, isLeaving } = context
   const { resource, node } = given
   const deadline = clock.now() + timeoutMs
   const members = (): readonly ResourceStatus[] =>
     status().resources.filter(one => [one.name, one.group, one.clone].includes(resource))
   const isActive = (one: ResourceStatus): boolean => one.on.some(at => at === (node ?? at))
   const before = members().filter(isActive)
-  const stop = await editor.edit(stopRequestOf({ resource, node }, around.withStatus))
+  const stop = await editor.edit(stopRequestOf({ resource, node }, context.withStatus))
   if ('error' in stop && !stop.error.includes('may still take effect')) return stop
-  if (!('error' in stop)) await until(around, deadline, () => isLeaving() || isIdle() || !members().some(isActive))
+  if (!('error' in stop)) await until(context, deadline, () => isLeaving() || isIdle() || !members().some(isActive))
   const unstopped = members().filter(isActive)
   const pending = isIdle() ? undefined : pendingText(status())
-  const held = await release(around, { resource, node })
+  const held = await release(context, { resource, node })
   if (held) return held
   if ('error' in stop) return stop
   if (unstopped.length > 0) {
     const why = isLeaving() ? 'this node is shutting down' : pending ? `timed out, ${pending}` : whyNot(unstopped)
     return { error: `the restart of ${resource} was abandoned before it had stopped: ${why}. It is enabled again` }
   }
-  await until(around, deadline, () => isLeaving() || isIdle())
+  await until(context, deadline, () => isLeaving() || isIdle())
   if (!isIdle()) return { error: `${resource} has stopped and is enabled again; still ${pendingText(status())}` }
   const missing = members().filter(now => before.some(was => was.name === now.name && !isBack(was, now)))
   if (missing.length === 0) return { done: true }
@@ -71,22 +71,22 @@ function whyNot(resources: readonly ResourceStatus[]): string {
 const releaseMs = 60_000
 
 /** The second change of a restart, which enables the resource again. Returns an error if retries cannot make it. */
-async function release(around: Restarting, placement: Placement): Promise<{ readonly error: string } | undefined> {
-  const { editor, clock, isClosed } = around
+async function release(context: RestartContext, placement: Placement): Promise<{ readonly error: string } | undefined> {
+  const { editor, clock, isClosed } = context
   const { resource } = placement
   const deadline = clock.now() + releaseMs
   for (;;) {
     const result = await editor.edit({
       summary: `restart ${resource}: start`,
-      change: changeBy(root => afterRestart(root, placement)),
+      change: asChange(root => afterRestart(root, placement)),
     })
     if (!('error' in result)) return undefined
     if (result.error.startsWith('there is no resource')) return result
     if (clock.now() >= deadline || isClosed()) {
       const error = `the restart may leave ${resource} stopped: ${result.error}. Start it with muster resources --enable ${shellWord(resource)}`
-      around.log(error)
+      context.log(error)
       return { error }
     }
-    await until(around, clock.now() + 1000, () => false)
+    await until(context, clock.now() + 1000, () => false)
   }
 }

@@ -9,7 +9,7 @@ import { isIdle, type ResourcesStatus, resourcesStatus } from '../status.ts'
 import { withStatus } from '../status-xml.ts'
 import type { Surroundings } from '../surroundings.ts'
 import { editRequestOf } from './edits.ts'
-import { type Restarting, restart, stopRequestOf } from './restart.ts'
+import { type RestartContext, restart, stopRequestOf } from './restart.ts'
 import { idle } from './wait.ts'
 
 export interface OperatorRequests {
@@ -27,7 +27,7 @@ export function operatorRequests(
 ): OperatorRequests {
   const restarts = new Map<string, Promise<unknown>>()
   let [leaving, closed] = [false, false]
-  const around: Restarting = {
+  const context: RestartContext = {
     editor,
     clock: system.clock,
     isIdle: () => isIdle(machineState(node, state(), 'Controller') as ControllerState),
@@ -40,14 +40,14 @@ export function operatorRequests(
 
   const requests: Handlers = {
     'resources-edit': ({ dryRun, ...command }) =>
-      (dryRun ? editor.preview : editor.edit)(editRequestOf(command, around.withStatus)),
-    'resources-wait': ({ timeout = usualWaitMs }) => idle(around, timeout),
+      (dryRun ? editor.preview : editor.edit)(editRequestOf(command, context.withStatus)),
+    'resources-wait': ({ timeout = usualWaitMs }) => idle(context, timeout),
     'resources-restart': async ({ resource, node: named, timeout = usualWaitMs, dryRun }) => {
       const placement = { resource, node: named && (entryIn(cluster(), Number(named))?.name ?? named) }
-      if (dryRun) return editor.preview(stopRequestOf(placement, around.withStatus))
+      if (dryRun) return editor.preview(stopRequestOf(placement, context.withStatus))
       if (leaving) return { error: 'this node is shutting down' }
       if (restarts.has(resource)) return { error: `an earlier restart of ${resource} has not ended` }
-      const result = restart(around, placement, timeout).finally(() => restarts.delete(resource))
+      const result = restart(context, placement, timeout).finally(() => restarts.delete(resource))
       restarts.set(resource, result)
       return result
     },

@@ -3,7 +3,7 @@ import type { Result } from '../requests.ts'
 import type { ResourcesStatus } from '../status.ts'
 
 /** The view of a node that waiting and restarting need. */
-export interface Watched {
+export interface NodeView {
   readonly clock: Clock
   readonly isIdle: () => boolean
   readonly status: () => ResourcesStatus
@@ -14,7 +14,7 @@ export interface Watched {
 const pollMs = 100
 
 /** Whether `holds` came true before the deadline on the monotonic clock. */
-export async function until({ clock, isClosed }: Watched, deadline: number, holds: () => boolean): Promise<boolean> {
+export async function until({ clock, isClosed }: NodeView, deadline: number, holds: () => boolean): Promise<boolean> {
   while (!holds()) {
     if (clock.now() >= deadline || isClosed()) return false
     await new Promise<void>(resolve => clock.after(pollMs, resolve))
@@ -23,7 +23,7 @@ export async function until({ clock, isClosed }: Watched, deadline: number, hold
 }
 
 /** As `crm_resource --wait`. A change that another node has acknowledged counts, since every member has applied it. */
-export async function idle(watched: Watched, timeoutMs: number): Promise<Result> {
+export async function idle(watched: NodeView, timeoutMs: number): Promise<Result> {
   if (await until(watched, watched.clock.now() + timeoutMs, watched.isIdle)) return { done: true }
   return { error: `timed out after ${timeoutMs / 1000} s: ${pendingText(watched.status())}` }
 }

@@ -25,7 +25,7 @@ export function dispatching({ cluster, hear, log }: Surroundings): Listener {
     return supplyText(from.source, { ...call, refusal: refusalOf(from, job.name) })
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Planned: signal => {
       planned = signal as Planned
       plan = undefined
@@ -37,15 +37,15 @@ export function dispatching({ cluster, hear, log }: Surroundings): Listener {
     },
     GraceExpired: signal => {
       const names = (signal as GraceExpired).satellites.items.map(id => nameIn(cluster(), id))
-      log('resource', `satellite-grace has ended without a report from ${someOf(names)}`)
+      log('resource', `satellite-grace has ended without a report from ${abridgedList(names)}`)
     },
   }
-  return { hears: kind => hearers[kind] }
+  return { hears: kind => signalHandlers[kind] }
 }
 
-const mostNames = 10
+const maxNames = 10
 
-export function someOf(names: readonly string[]): string {
-  const more = names.length - mostNames
-  return `${names.slice(0, mostNames).join(', ')}${more > 0 ? ` and ${more} more` : ''}`
+export function abridgedList(names: readonly string[]): string {
+  const more = names.length - maxNames
+  return `${names.slice(0, maxNames).join(', ')}${more > 0 ? ` and ${more} more` : ''}`
 }

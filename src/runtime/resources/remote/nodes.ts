@@ -5,7 +5,7 @@ import type { Node, NodeState } from '../../../core/stack.ts'
 import { setOf } from '../../../core/value.ts'
 import { type Member, nameIn } from '../cluster.ts'
 import { machineState } from '../machines.ts'
-import { someOf } from './dispatch.ts'
+import { abridgedList } from './dispatch.ts'
 
 export function ringMembersOf(cluster: Cluster): readonly Member[] {
   return ringNodesOf(cluster).items.map(id => ({ id, name: nameIn(cluster, id) }))
@@ -20,7 +20,7 @@ export function listedSatellites(node: Node, state: NodeState): (id: NodeId) => 
 export function whyNotRemoved(before: Cluster, after: Cluster): string | undefined {
   const busy = removedWhileBusy(before, after).items
   if (busy.length === 0) return undefined
-  const names = someOf(busy.map(id => nameIn(before, id)))
+  const names = abridgedList(busy.map(id => nameIn(before, id)))
   return `${names} may still run resources: a satellite can leave the CIB when it has been stopped or fenced`
 }
 
@@ -39,7 +39,7 @@ export function whyNotUnlisted(node: Node, state: NodeState, next?: Listed, inFo
     setOf([...next.satellites.keys()]),
   ).items
   if (needed.length === 0) return undefined
-  const names = someOf(needed.map(id => nameIn(cluster, id)))
+  const names = abridgedList(needed.map(id => nameIn(cluster, id)))
   return `the CIB still has ${names}: stop or fence a satellite, delete it from the CIB, and only then from ${next.file}`
 }
 
@@ -47,7 +47,7 @@ export function whyNotUnlisted(node: Node, state: NodeState, next?: Listed, inFo
 export function whyNotAdded(node: Node, state: NodeState, after: Cluster): string | undefined {
   const unable = machineState(node, state, 'Versions')?.unable.items ?? []
   if (unable.length === 0 || satellitesOf(after).size === 0) return undefined
-  return `upgrade ${someOf(unable.map(id => nameIn(after, id)))} first: satellites in the CIB need this release on every ring node`
+  return `upgrade ${abridgedList(unable.map(id => nameIn(after, id)))} first: satellites in the CIB need this release on every ring node`
 }
 
 /** The satellites that are in their grace period. */
@@ -60,7 +60,7 @@ export function awaitedSatellites(node: Node, state: NodeState): readonly NodeId
 export function satelliteNotes(node: Node, state: NodeState, cluster: Cluster): readonly string[] {
   const remote = machineState(node, state, 'RemoteNodes')
   if (!remote || satellitesOf(cluster).size === 0) return []
-  const names = (ids: readonly NodeId[]) => someOf(ids.map(id => nameIn(cluster, id)))
+  const names = (ids: readonly NodeId[]) => abridgedList(ids.map(id => nameIn(cluster, id)))
   const awaited = awaitedSatellites(node, state)
   const older = remote.peers.items.filter(id => !remote.capable.has(id))
   const known = machineState(node, state, 'Parent')?.known

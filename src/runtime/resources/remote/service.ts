@@ -51,19 +51,19 @@ export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteS
       return why ? refused(why) : inner.run(operation)
     },
   }
-  const around = { executor, hear, log, system }
+  const context = { executor, hear, log, system }
   const calls = agentCalls({
     unplanned: () => ({ ...nothing, source: '', action: undefined, planned: false, first: false }),
     refreshed: call => call,
   })
   // The machine tracks parameter changes itself, so no text to compare is needed.
-  const inherited = inheritanceOf(folder, around, () => '')
+  const inherited = inheritanceOf(folder, context, () => '')
   // Only a node that sees the transitions can detect that a planned start was abandoned.
-  const running = jobRunner(around, calls, inherited, 'never settles')
+  const running = jobRunner(context, calls, inherited, 'never settles')
   let released = false
   let onRelease = (): void => system.clock.soon(daemon.stop)
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     RemoteStarted: inherited.announce,
     Supplied: signal => {
       const { job, call } = signal as Supplied
@@ -83,7 +83,7 @@ export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteS
   }
 
   return {
-    ...together([{ hears: kind => hearers[kind] }, running]),
+    ...together([{ hears: kind => signalHandlers[kind] }, running]),
     shutdown: hurried => {
       if (released) return undefined
       log('leaving', 'shutting down after the resources have stopped; a second SIGTERM exits at once')

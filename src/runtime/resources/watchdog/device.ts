@@ -14,7 +14,7 @@ export interface WatchdogDevice {
 /** WDIOF_MAGICCLOSE: without it, the death of the daemon stops the watchdog. */
 const magicClose = 0x100
 /** The minimum timeout, given that the device is fed once a second. */
-const leastSeconds = 3
+const minTimeoutSeconds = 3
 
 /** A Linux watchdog device, not yet opened, since that starts it. Throws if it is unfit for fencing. */
 export function watchdogDevice(file: string, sysfs = '/sys/class/watchdog'): WatchdogDevice {
@@ -57,7 +57,7 @@ function checkedTimeout(attributes: string): number {
   if (existsSync(path.join(attributes, 'options')) && (Number(read('options')) & magicClose) === 0)
     throw new Error('it lacks magic close, so it would stop when the daemon dies')
   const seconds = Number(read('timeout'))
-  if (!Number.isInteger(seconds) || seconds < leastSeconds)
-    throw new Error(`its timeout is ${read('timeout')} s, and must be at least ${leastSeconds} s`)
+  if (!Number.isInteger(seconds) || seconds < minTimeoutSeconds)
+    throw new Error(`its timeout is ${read('timeout')} s, and must be at least ${minTimeoutSeconds} s`)
   return seconds * 1000
 }

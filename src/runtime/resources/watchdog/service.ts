@@ -28,7 +28,7 @@ export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefi
 /** Applies the signals of the machine `Watchdog` to the device. It has no `close`, so any other exit leaves the device armed. */
 export function watchdogService(device: WatchdogDevice, { hear }: Pick<Host, 'hear'>, log: Log): Service {
   let last = ''
-  function say(text: string): void {
+  function report(text: string): void {
     if (text !== last) log('watchdog', `watchdog ${device.path} ${text}`)
     last = text
   }
@@ -36,29 +36,29 @@ export function watchdogService(device: WatchdogDevice, { hear }: Pick<Host, 'he
     try {
       act()
     } catch (error) {
-      say(`cannot be ${what}: ${(error as Error).message}`)
+      report(`cannot be ${what}: ${(error as Error).message}`)
     }
   }
   const timeout = `${device.timeout / 1000} s`
   const armed = `is armed, with a timeout of ${timeout}`
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     ArmWatchdog: trying('armed', () => {
       device.arm()
-      say(armed)
+      report(armed)
       hear(rec({ kind: 'WatchdogArmed' }))
     }),
     FeedWatchdog: trying('fed', () => {
       device.feed()
-      if (last !== armed) say('is fed again')
+      if (last !== armed) report('is fed again')
     }),
     DisarmWatchdog: trying('disarmed', () => {
       device.disarm()
-      say('is disarmed')
+      report('is disarmed')
     }),
     WatchdogStarved: signal => {
       const why = (signal as WatchdogStarved).fenced ? 'this node is to be fenced' : 'no majority of the nodes answers'
-      say(`resets this machine within ${timeout}: ${why}`)
+      report(`resets this machine within ${timeout}: ${why}`)
     },
   }
-  return { hears: kind => hearers[kind] }
+  return { hears: kind => signalHandlers[kind] }
 }

@@ -44,7 +44,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   const initial = clusterOf(cib, 'cib.xml', members).cluster as never
   const { node } = configureNode(stack, 1, { Controller: { initial } }) as { node: Node }
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
-  const places = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], initFolder: folder, path: '' }
+  const paths = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], initFolder: folder, path: '' }
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
   const [calls, results, active] = [[] as string[], new Map<string, Promise<Ended>>(), new Set<string>()]
 
@@ -53,10 +53,10 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     state = step.state
     for (const effect of step.parts.flatMap(part => part.effects)) {
       if (effect.kind !== 'emit') continue
-      const { signal: said } = effect
-      if (said.kind === 'Announce')
-        queueMicrotask(() => hear(rec({ kind: 'Announced', word: (said as Announce).word, from: 1 })))
-      else resources.hears(said.kind)?.(said)
+      const { signal: emitted } = effect
+      if (emitted.kind === 'Announce')
+        queueMicrotask(() => hear(rec({ kind: 'Announced', word: (emitted as Announce).word, from: 1 })))
+      else resources.hears(emitted.kind)?.(emitted)
     }
   }
 
@@ -73,7 +73,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     ...{ node, state: () => state, members: () => members, folder, hear, stop: () => undefined, log: () => undefined },
     executor: {
       run,
-      whyMissing: agent => whyMissing(agent, places),
+      whyMissing: agent => whyMissing(agent, paths),
       fence: async () => ({ status: 0, code: 1 }),
       close: async () => undefined,
     },
