@@ -28,7 +28,9 @@ export const crmMon: Tool = defineTool(options, ({ flags, args }, target) => {
   const status = statusOf(inputOf(target.withStatus(), target.now))
   if (format === 'text')
     return statusText(status, {
-      ...{ inactive: 'inactive' in flags, attributes: 'attributes' in flags, failCounts: 'failCounts' in flags },
+      inactive: 'inactive' in flags,
+      attributes: 'attributes' in flags,
+      failCounts: 'failCounts' in flags,
       fencing: Number(flags.fencing === undefined ? 1 : flags.fencing || 2),
       events: target.fencings(),
       now: target.now,

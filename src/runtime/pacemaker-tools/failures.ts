@@ -1,6 +1,7 @@
 import { readScore } from '../../formats/cib/readings.ts'
 import { childrenOf, type Element } from '../../formats/cib/xml.ts'
 import type { Status } from '../../policy/simulation/cluster-status.ts'
+import { codeTexts } from '../resources/agents/operation.ts'
 import { select } from './xpath.ts'
 
 export interface FailedAction {
@@ -18,18 +19,13 @@ export interface FailedAction {
   readonly at: number
 }
 
-export interface FailCount {
+interface FailCount {
   readonly resource: string
   readonly node: string
   readonly count: number
   readonly at: number
 }
 
-/** The descriptions that Pacemaker's tools print, indexed by exit code. */
-const results = [
-  ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
-  ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
-]
 const executionStatuses: Readonly<Record<string, string>> = { 1: 'Cancelled', 2: 'Timed Out', 4: 'Error', 7: 'Not installed' }
 /** Exit codes that do not make a probe a failed action. The resource list shows the last two. */
 const probeResults = [0, 7, 8, 2, 5]
@@ -44,8 +40,13 @@ export function failedActions(status: Status): readonly FailedAction[] {
         if (!a.id?.endsWith('_last_failure_0') || isProbeResult) return []
         return [
           {
-            ...{ resource, node: state.attributes.uname ?? '', task, interval, code, call: a['call-id'] ?? '0' },
-            result: results[code] ?? 'unknown',
+            resource,
+            node: state.attributes.uname ?? '',
+            task,
+            interval,
+            code,
+            call: a['call-id'] ?? '0',
+            result: codeTexts[code] ?? 'unknown',
             executionStatus: a['op-status'] === '0' ? undefined : (executionStatuses[a['op-status'] ?? ''] ?? 'Error'),
             reason: a['exit-reason'] ?? '',
             at: Number(a['last-rc-change'] ?? 0),

@@ -8,7 +8,7 @@ import { fileTools } from './queries.ts'
 export const wrappedTools: readonly string[] = [...toolNames, ...fileTools].sort()
 
 /** Moves an installed program to `originalOf(file)`, and restores it. */
-export interface Diverter {
+interface Diverter {
   readonly add: (file: string) => void
   readonly remove: (file: string) => void
 }

@@ -42,17 +42,18 @@ function shownPrimitives(status: Status): readonly Resource[] {
 
 function failureOf({ resource, node, task, interval, code, result, executionStatus, reason, call, at }: FailedAction): Tag {
   return tag('failure', {
-    ...{
-      op_key: `${resource}_${task}_${interval}`,
-      node,
-      exitstatus: result,
-      exitreason: reason,
-      exitcode: code,
-      call,
-    },
+    op_key: `${resource}_${task}_${interval}`,
+    node,
+    exitstatus: result,
+    exitreason: reason,
+    exitcode: code,
+    call,
     status: executionStatus ?? 'complete',
     'last-rc-change': `${new Date(at * 1000).toISOString().slice(0, 19).replace('T', ' ')}Z`,
-    ...{ queued: 0, exec: 0, interval, task },
+    queued: 0,
+    exec: 0,
+    interval,
+    task,
   })
 }
 
@@ -88,7 +89,15 @@ function nodes(status: Status): readonly Tag[] {
   return input.nodes.map(({ name, id, kind }, at) => {
     const { online, standby, failStandby, maintenance, pending, unclean, shutdown } = hostAt(work, at)
     return element('node', {
-      ...{ name, id, online, standby, standby_onfail: failStandby, maintenance, pending, unclean, shutdown },
+      name,
+      id,
+      online,
+      standby,
+      standby_onfail: failStandby,
+      maintenance,
+      pending,
+      unclean,
+      shutdown,
       expected_up: !shutdown && work.cib.nodes.at(at)?.peer?.expected === 'member',
       is_dc: at === work.cib.coordinator,
       resources_running: running.get(at)?.length ?? 0,
@@ -137,7 +146,11 @@ function primitive(display: Display, id: number): Tag {
     resource_agent: [entry?.class, entry?.provider, entry?.type].filter(Boolean).join(':'),
     role: underWay[task ?? ''] ?? roleName(replica ? unpromoted : role),
     target_role: targetRole(resource),
-    ...{ active: active(work, resource), orphaned: resource.removed, blocked, managed, failed },
+    active: active(work, resource),
+    orphaned: resource.removed,
+    blocked,
+    managed,
+    failed,
     failure_ignored: resource.ignoresFailures,
     nodes_running_on: locations.length,
     pending: task === 'monitor' ? 'Monitoring' : undefined,

@@ -9,7 +9,7 @@ import { type FailedAction, failCounts, failedActions } from './failures.ts'
 import { statusLine } from './fencing-line.ts'
 import { instanceCounts, nodeAttributes } from './status-sections.ts'
 
-export interface TextOptions {
+interface TextOptions {
   readonly inactive: boolean
   readonly attributes: boolean
   readonly failCounts: boolean

@@ -3,6 +3,7 @@ import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Request } from '../protocol/request.ts'
 import { versionText } from '../protocol/tool-requests.ts'
+import type { TransientAttribute } from '../resources/attributes.ts'
 import { accessDenied } from '../resources/cib/access.ts'
 import type { EditRequest } from '../resources/cib/editor.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
@@ -54,14 +55,6 @@ export interface ClusterNode {
   readonly member: boolean
 }
 
-export interface TransientAttribute {
-  readonly node: string
-  readonly name: string
-  readonly value: string | null
-  /** The value that the scheduler sees. It lags while the attribute is dampened, and is null for a private attribute. */
-  readonly written: string | null
-}
-
 export interface TransientChange {
   readonly node: string
   readonly name: string
@@ -70,7 +63,7 @@ export interface TransientChange {
   readonly dampen: number | undefined
 }
 
-export interface PermanentChange {
+interface PermanentChange {
   readonly section: 'nodes' | 'crm_config' | 'rsc_defaults' | 'op_defaults'
   readonly node: string | undefined
   readonly set: string | undefined

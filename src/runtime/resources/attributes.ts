@@ -33,8 +33,12 @@ export function attributesOf(node: Node, state: NodeState): TransientAttribute[]
   const textOf = (value: AttributeValue | null): string | null => value && decrypted(value.exact)
   return [...table].flatMap(([id, attributes]) =>
     [...attributes].map(([name, one]) => ({
-      ...{ node: nameIn(cluster, id), name, value: textOf(one.current), written: textOf(one.written) },
-      ...{ private: one.private, dampen: one.dampen },
+      node: nameIn(cluster, id),
+      name,
+      value: textOf(one.current),
+      written: textOf(one.written),
+      private: one.private,
+      dampen: one.dampen,
     })),
   )
 }

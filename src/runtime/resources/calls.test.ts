@@ -72,9 +72,18 @@ test('an instance of a promotable clone gets the variables of its clone and of t
   const clone = `<clone id="all">${meta({ promotable: 'true', notify: 'true' })}${trial('web')}</clone>`
   const call = stage().plan(clone)
   expect(call('promote')?.env).toMatchObject({
-    ...{ crm_feature_set: '3.16.2', OCF_RESOURCE_INSTANCE: 'web', on_node: 'alpha', on_node_uuid: '1' },
-    ...{ clone: '0', clone_max: '2', globally_unique: 'false', promoted_max: '1', master_max: '1' },
-    ...{ notify_start_resource: 'web:0 web:1', notify_promote_uname: 'alpha', notify_stop_uname: ' ' },
+    crm_feature_set: '3.16.2',
+    OCF_RESOURCE_INSTANCE: 'web',
+    on_node: 'alpha',
+    on_node_uuid: '1',
+    clone: '0',
+    clone_max: '2',
+    globally_unique: 'false',
+    promoted_max: '1',
+    master_max: '1',
+    notify_start_resource: 'web:0 web:1',
+    notify_promote_uname: 'alpha',
+    notify_stop_uname: ' ',
   })
   expect(call('notify')?.env).toMatchObject({
     notify_type: 'post',

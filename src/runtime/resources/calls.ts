@@ -24,7 +24,7 @@ export interface AgentCalls {
 }
 
 /** The agent calls of a ring node, which carry the attributes that their actions have in the transition graph. */
-export interface Calls extends AgentCalls {
+interface Calls extends AgentCalls {
   readonly planned: (planned: Planned) => void
   /** `action` is an index into the actions of the latest transition. */
   readonly initiated: (job: Job, action: number) => void
@@ -128,7 +128,12 @@ export function agentCalls(sources: Sources): AgentCalls {
       const started = undoneBy(job, active.get(resource) ?? (task === 'stop' ? stopped.get(resource) : undefined))
       const { standard, provider, type } = started ?? { ...job, standard: job.class }
       const operation = {
-        ...{ resource, standard, provider, type, task, interval },
+        resource,
+        standard,
+        provider,
+        type,
+        task,
+        interval,
         timeout: Number(meta.timeout ?? job.timeout),
         parameters: parametersFor(call, started?.parameters),
         // The expected exit code is for the controller.
@@ -174,7 +179,9 @@ export function planOf({ cluster, host, transition: { work, synapses } }: Planne
   })
   const attributes = attributesIn({ work, synapses, input: { cib: work.cib, document, resources, nodes } })
   return {
-    ...{ cluster, host, work },
+    cluster,
+    host,
+    work,
     attributesOf: (action, operation) => {
       const node = nodes[action.host ?? -1]
       return attributes(action, { operation, ...(node && { node }) })

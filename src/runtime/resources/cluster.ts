@@ -160,9 +160,7 @@ function withMembers(root: Element, members: readonly Member[]): Element {
   const { line, column } = nodes ?? configuration
   const added = members
     .filter(({ id, name, unseen }) => !unseen && !listed.some(one => one.id === String(id) || one.uname === name))
-    .map(({ id, name }) => ({
-      ...{ name: 'node', attributes: { id: String(id), uname: name }, children: [], line, column },
-    }))
+    .map(({ id, name }) => ({ name: 'node', attributes: { id: String(id), uname: name }, children: [], line, column }))
   const all = { name: 'nodes', attributes: {}, line, column, children: [...(nodes?.children ?? []), ...added] }
   const others = configuration.children.filter(one => one !== nodes)
   const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !stateAttributes.includes(name)))

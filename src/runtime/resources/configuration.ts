@@ -10,7 +10,7 @@ import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 
 /** The parsed XML of a running cluster. It has the details that the controller omits: parameters, alerts and line numbers. */
-export interface Configuration {
+interface Configuration {
   /** As it was written, with comments. */
   readonly tree: Element
   readonly document: Document

@@ -27,7 +27,9 @@ export function fenceHistoryOf(node: Node, state: NodeState): FencingEvent[] {
   const history = machineState(node, state, 'FenceHistory')
   if (!cluster || !history) return []
   const named = (target: NodeId, action: string, executor: NodeId, origin: NodeId | null) => ({
-    ...{ target: nameIn(cluster, target), action, executor: nameIn(cluster, executor) },
+    target: nameIn(cluster, target),
+    action,
+    executor: nameIn(cluster, executor),
     origin: origin === null ? null : nameIn(cluster, origin),
   })
   const ended = inOrder(history.events).items.map(

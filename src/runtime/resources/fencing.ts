@@ -54,7 +54,9 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
     const target = action === 'on' || ordered.has(id) ? undefined : entryIn(cluster(), id)
     if (!query) log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencingCause(target)}` : ''}`)
     const { status, code, reason } = await executor.fence({
-      ...{ device: { resource: device, type, parameters }, target: { name, id }, timeout },
+      device: { resource: device, type, parameters },
+      target: { name, id },
+      timeout,
       action: actions.find(one => one === action) ?? (action === 'poweroff' ? 'off' : 'reboot'),
     })
     const done = status === 0 && code === 0
@@ -118,8 +120,15 @@ function readingMetadata(executor: Executor): ActionsOf {
   return async type => {
     if (known.has(type)) return known.get(type)
     const { status, output = '' } = await executor.run({
-      ...{ resource: `stonith:${type}`, standard: 'stonith', provider: '', type, task: 'meta-data' },
-      ...{ interval: 0, timeout: metadataTimeout, parameters: new Map(), meta: new Map() },
+      resource: `stonith:${type}`,
+      standard: 'stonith',
+      provider: '',
+      type,
+      task: 'meta-data',
+      interval: 0,
+      timeout: metadataTimeout,
+      parameters: new Map(),
+      meta: new Map(),
     })
     const names = namesIn(output, 'action')
     if (names.length > 0) known.set(type, names)

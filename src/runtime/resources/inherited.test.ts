@@ -14,11 +14,17 @@ const probe = job('web', 'monitor', { expected: 7 })
 function daemon(disk: { text?: string }, cluster = first) {
   const inputs: Inherited[] = []
   const files = {
-    ...{ size: () => disk.text?.length, read: () => disk.text, rename: () => {}, syncFolder: () => {} },
+    size: () => disk.text?.length,
+    read: () => disk.text,
+    rename: () => {},
+    syncFolder: () => {},
     write: (_: string, text: string) => Object.assign(disk, { text }),
   }
   const made = inheritance('state', {
-    ...{ cluster: () => cluster, here: () => 0, log: () => {}, hear: (signal: Inherited) => inputs.push(signal) },
+    cluster: () => cluster,
+    here: () => 0,
+    log: () => {},
+    hear: (signal: Inherited) => inputs.push(signal),
     system: { files, clock: { after: () => () => {} } },
   } as unknown as Surroundings)
   made.announce()

@@ -116,7 +116,13 @@ export function inheritanceOf(
       const entry = entries.get(resource)
       return (
         entry && {
-          ...{ resource, standard, provider, type, task, interval, timeout },
+          resource,
+          standard,
+          provider,
+          type,
+          task,
+          interval,
+          timeout,
           parameters: new Map(entry.parameters),
           meta: new Map(entry.meta),
         }

@@ -12,7 +12,7 @@ import { type Surroundings, seconds } from './surroundings.ts'
 import { createThrottle, isUrgent } from './throttle.ts'
 import { degradedText, endedText } from './words.ts'
 
-export interface Jobs extends Listener {
+interface Jobs extends Listener {
   /** Drops the jobs that have not begun. */
   readonly close: () => void
 }

@@ -4,7 +4,7 @@ import type { Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 
 /** The parts of an agent's metadata that the resource manager uses. */
-export interface Metadata {
+interface Metadata {
   /** Whether the agent declares the parameter `settling_stop`. */
   readonly settles: boolean
   /** Parameters that its action `reload-agent` applies. */

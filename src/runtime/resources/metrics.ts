@@ -82,8 +82,15 @@ function nodeSamples({ hosts, cib }: Work_): Sample[] {
     flagSamples(
       { node: name, type: 'member' },
       {
-        ...{ online, standby, standby_onfail: failStandby, maintenance, pending, unclean, shutdown },
-        ...{ expected_up: !shutdown && cib.nodes.at(at)?.peer?.expected === 'member', dc: at === cib.coordinator },
+        online,
+        standby,
+        standby_onfail: failStandby,
+        maintenance,
+        pending,
+        unclean,
+        shutdown,
+        expected_up: !shutdown && cib.nodes.at(at)?.peer?.expected === 'member',
+        dc: at === cib.coordinator,
       },
     ),
   )
@@ -103,7 +110,8 @@ function resourceSamples(work: Work_): Sample[] {
       role: roleName(role === started && clone?.promotable ? unpromoted : role).toLowerCase(),
       managed: String(resource.managed),
       agent: [entry?.class, entry?.provider, entry?.type].filter(Boolean).join(':'),
-      ...{ group: group?.name ?? '', clone: clone?.name ?? '' },
+      group: group?.name ?? '',
+      clone: clone?.name ?? '',
     }
     const flags = {
       active: active(work, resource),

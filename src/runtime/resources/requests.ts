@@ -173,7 +173,7 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
 }
 
 /** The resources that have failed on a node, or on any. */
-export function failedOn(resources: readonly ResourceStatus[], node: string | undefined): readonly string[] {
+function failedOn(resources: readonly ResourceStatus[], node: string | undefined): readonly string[] {
   return resources.flatMap(one => (one.failedOperations?.some(at => at.node === (node ?? at.node)) ? one.name : []))
 }
 

@@ -16,12 +16,22 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
   let cluster: Cluster = clusterIn(text)
   const node = { self: 1, stack: { name: 'S', machines: [{ name: 'Controller' }] } } as unknown as Node
   const controller = {
-    ...{ phase: 'Acting', steps: mapOf([]), unheard: setOf([]), stale: false, waits: false },
-    ...{ ring: rec({ rep: 1, seq: 1 }), members: setOf([1]), vacant: mapOf([]), quorate: false },
+    phase: 'Acting',
+    steps: mapOf([]),
+    unheard: setOf([]),
+    stale: false,
+    waits: false,
+    ring: rec({ rep: 1, seq: 1 }),
+    members: setOf([1]),
+    vacant: mapOf([]),
+    quorate: false,
   }
   const resources: Resources = createResources({
-    ...{ node, members: () => members, state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState },
-    ...{ folder: 'unused', stop: () => logged.push('stopped') },
+    node,
+    members: () => members,
+    state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState,
+    folder: 'unused',
+    stop: () => logged.push('stopped'),
     hear: signal => inputs.push(signal),
     executor: {
       run: async operation => {

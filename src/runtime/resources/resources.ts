@@ -3,8 +3,7 @@ import type { Cluster, ControllerState } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
-import type { Handlers } from '../daemon/service.ts'
-import { answering, type Service } from '../daemon/service.ts'
+import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
 import { type Listener, together } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
@@ -32,8 +31,7 @@ import { dispatching } from './remote/dispatch.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { siteRequests } from './site-requests.ts'
-import type { Surroundings } from './surroundings.ts'
-import { seconds } from './surroundings.ts'
+import { type Surroundings, seconds } from './surroundings.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -53,7 +51,7 @@ export interface Resources extends Service {
 /** Adds the requests of Pacemaker's tools to the service's own. */
 export type WithTools = (handlers: Handlers, editor: Editor, options: RequestsOptions, context: Surroundings) => Handlers
 
-export interface ResourcesOptions extends RequestsOptions {
+interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
   /** Ends the daemon. */
   readonly stop: () => void

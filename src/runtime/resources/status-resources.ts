@@ -193,7 +193,10 @@ function failedOperations(name: string, entry: NodeEntry): FailedOperation[] {
   return [...counted, ...uncounted].map(one => {
     const outcome = last.find(same(one))
     return {
-      ...{ node: entry.name, operation: one.task, interval: one.interval, count: one.count },
+      node: entry.name,
+      operation: one.task,
+      interval: one.interval,
+      count: one.count,
       at: timeText(one.last ?? outcome?.changed),
       result: outcome ? failureText(outcome) : `${one.task} failed`.trim(),
       reason: one.reason,

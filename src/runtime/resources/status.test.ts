@@ -21,14 +21,16 @@ const ending = (own: Own, what: Job, code = 0, status = 0) =>
 function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object = {}) {
   const cluster = rec({ ...rest, cib: rec({ ...read, ...more, nodes: new List(nodes) }) })
   const controller = {
-    ...{ phase: 'Acting', replica: { cluster }, ring: rec({ rep: 1, seq: 17 }), stale: false, waits: false },
-    ...{
-      unheard: setOf([]),
-      steps: mapOf([]),
-      members: setOf([1, 2]),
-      reports: mapOf([[1, rec({})]] as const),
-      ...state,
-    },
+    phase: 'Acting',
+    replica: { cluster },
+    ring: rec({ rep: 1, seq: 17 }),
+    stale: false,
+    waits: false,
+    unheard: setOf([]),
+    steps: mapOf([]),
+    members: setOf([1, 2]),
+    reports: mapOf([[1, rec({})]] as const),
+    ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState] as unknown as NodeState)
   if (!found) throw new Error('no status')
@@ -45,7 +47,11 @@ describe('a resource', () => {
   test('runs where it was started, or found', () => {
     const probed = ending(untouched, job('web', 'monitor', { expected: 7 }), 7)
     expect(of('web', present(alpha, runs), present(beta, probed))).toEqual({
-      ...{ name: 'web', agent: 'ocf:muster:Trial', on: ['alpha'], doing: [], failures: [] },
+      name: 'web',
+      agent: 'ocf:muster:Trial',
+      on: ['alpha'],
+      doing: [],
+      failures: [],
     })
     const found = ending(untouched, job('web', 'monitor', { expected: 7 }), 0)
     expect(of('web', alpha, present(beta, found))?.on).toEqual(['beta'])
@@ -120,9 +126,7 @@ test('a cluster is settled only when no transition is running or due', () => {
         ['two', true],
       ] as const),
     }),
-  ).toMatchObject({
-    ...{ quorate: true, ring: '1.11', tickets: { one: 'granted', two: 'standby' } },
-  })
+  ).toMatchObject({ quorate: true, ring: '1.11', tickets: { one: 'granted', two: 'standby' } })
 })
 
 test('the notes explain why the cluster does nothing', () => {

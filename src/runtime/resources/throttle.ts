@@ -9,7 +9,7 @@ import { cancelled, cancelsMonitors } from './agents/action-queue.ts'
  */
 const lanes = { start: 2_000, probe: 500, stop: 100, monitor: 50 } as const
 
-export interface Throttle {
+interface Throttle {
   /** `delay` is the operation's `start-delay`, in milliseconds. */
   readonly run: (operation: Operation, delay: number) => Promise<Ended>
   /** Starts the waiting non-recurring actions of a resource at once, because an urgent action is queued behind them. */

@@ -28,7 +28,10 @@ export async function topologyOf(
     const actions = check === null && listed === null ? await actionsOf(type) : undefined
     const plugs = [parameters.get('pcmk_host_argument') ?? 'port', 'plug'].map(one => parameters.get(one) ?? '')
     return rec({
-      ...{ name, check, listed, actions: actions ? setOf(actions) : null },
+      name,
+      check,
+      listed,
+      actions: actions ? setOf(actions) : null,
       elsewhere: plugs.some(plug => others.includes(plug.toLowerCase())),
       unfences: merged(meta, nobody).get('provides')?.text === 'unfencing',
     })

@@ -46,7 +46,8 @@ test('a process that cannot be killed blocks the actions of its own resource onl
   })
   expect(stuck.status).toBe(2)
   expect(await enqueue({ ...request, task: 'stop' }, async () => done)).toEqual({
-    ...{ status: 2, code: 1 },
+    status: 2,
+    code: 1,
     reason: 'an earlier action of web is still running',
   })
   expect(await enqueue({ ...request, resource: 'other' }, async () => done)).toEqual(done)

@@ -22,7 +22,7 @@ export interface ActionRequest {
   readonly timeout: number
 }
 
-export interface ActionQueue {
+interface ActionQueue {
   /** Runs `work` after all earlier actions in the same queue. Never rejects. */
   readonly enqueue: (request: ActionRequest, work: (control: Leash) => Promise<Ended>) => Promise<Ended>
   /** Cancels all actions, and resolves when all have reported a result. */

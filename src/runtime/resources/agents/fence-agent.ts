@@ -2,9 +2,8 @@ import { readMs, readNumber } from '../../../formats/cib/readings.ts'
 import { resultOf } from './ended.ts'
 import { fenceInput, type Target } from './fence-input.ts'
 import { codes, type Ended } from './operation.ts'
-import { pause } from './pause.ts'
 import type { AgentPaths } from './paths.ts'
-import { type Leash, type Outcome, runProgram } from './program.ts'
+import { type Leash, type Outcome, pause, runProgram } from './program.ts'
 import { shippedAgent } from './shipped.ts'
 
 export interface FenceAgent {
@@ -25,7 +24,7 @@ export function findFenceAgent(type: string, paths: AgentPaths): FenceAgent | { 
     : { file, args, env: { ...env, ...(paths.nodes !== undefined && { MUSTER_NODES: paths.nodes }) } }
 }
 
-export interface FenceAction {
+interface FenceAction {
   readonly action: string
   readonly parameters: ReadonlyMap<string, string>
   /** Milliseconds for all attempts together. The device's `pcmk_…_timeout` overrides it. */

@@ -1,14 +1,13 @@
+import { readMs } from '../../../formats/cib/readings.ts'
 import { notInstalled, unimplemented } from './ended.ts'
 import { type FenceAgent, fenceResult, findFenceAgent, runFenceAgent } from './fence-agent.ts'
-import { fencingDelay } from './fence-delay.ts'
-import { fenceInput, plugOf } from './fence-input.ts'
+import { fenceInput, plugOf, valueFor } from './fence-input.ts'
 import { type FenceTraits, readFenceTraits } from './fence-traits.ts'
 import { codes, type Ended, type Fencing, type Operation, statuses } from './operation.ts'
-import { pause } from './pause.ts'
 import type { AgentPaths } from './paths.ts'
-import { type Leash, runProgram } from './program.ts'
+import { type Leash, pause, runProgram } from './program.ts'
 
-export interface FenceDevices {
+interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */
   readonly run: (operation: Operation, control: Leash) => Promise<Ended>
   readonly fence: (fencing: Fencing, control: Leash) => Promise<Ended>
@@ -83,4 +82,16 @@ async function findInList(
   return listed || ended.code !== codes.ok
     ? ended
     : { ...ended, code: codes.generic, reason: `it does not list ${plug}` }
+}
+
+/**
+ * The delay before a node is fenced: `pcmk_delay_base`, which may differ by target, extended at random up to `pcmk_delay_max`. It keeps
+ * two nodes from fencing each other at the same time.
+ */
+export function fencingDelay({ device, action, target }: Fencing, random: () => number): number {
+  if (action === 'on') return 0
+  const configured = device.parameters.get('pcmk_delay_base') ?? ''
+  const base = readMs(/[:=]/.test(configured) ? (valueFor(target.name, configured) ?? '') : configured) ?? 0
+  const max = readMs(device.parameters.get('pcmk_delay_max') ?? '') ?? 0
+  return max > base ? base + random() * (max - base) : max > 0 ? max : base
 }

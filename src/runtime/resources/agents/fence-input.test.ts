@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fencingDelay } from './fence-delay.ts'
+import { fencingDelay } from './fence-devices.ts'
 import { fenceInput } from './fence-input.ts'
 
 const target = { name: 'beta', id: 2 }

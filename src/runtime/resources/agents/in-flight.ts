@@ -16,7 +16,7 @@ export interface InFlight {
   readonly record: (pid: number, resource: string, task: string, timeout: number) => () => void
 }
 
-export interface Orphan {
+interface Orphan {
   readonly resource: string
   readonly task: string
   /** Milliseconds until it times out. */

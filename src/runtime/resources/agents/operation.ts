@@ -66,6 +66,12 @@ export const codes = {
   degradedPromoted: 191,
 } as const
 
+/** Pacemaker's descriptions, indexed by exit code. Alert agents and parsers of crm_mon match them. */
+export const codeTexts = [
+  ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
+  ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
+]
+
 /** A degraded resource is active, though more likely to fail soon. */
 export function undegraded(code: number): number {
   return code === codes.degraded ? codes.ok : code === codes.degradedPromoted ? codes.promoted : code

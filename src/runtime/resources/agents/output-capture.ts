@@ -3,7 +3,7 @@ import type { Readable } from 'node:stream'
 /** The most output that is captured from each stream. */
 export const maxBytes = 64 * 1024
 
-export interface CapturedOutput {
+interface CapturedOutput {
   readonly text: () => string
   /** Reads the remaining output without throttling. Called when the program has exited. */
   readonly drain: () => void

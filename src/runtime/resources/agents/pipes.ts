@@ -3,7 +3,7 @@ import { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
 
 /** A pipe(2). Node's `'pipe'` option creates a socket instead, which a child cannot open as `/dev/stderr`. */
-export interface Pipe {
+interface Pipe {
   readonly reader: Readable
   /** The descriptor for the child. */
   readonly writer: number

@@ -191,3 +191,17 @@ function killGroup(child: Child): void {
     // The group has just exited, or now belongs to another user. In the second case it is reported as stuck.
   }
 }
+
+/** Waits for `ms` milliseconds, or until the action is cancelled. */
+export function pause(ms: number, { signal, system }: Leash): Promise<void> {
+  if (signal.aborted) return Promise.resolve()
+  return new Promise(resolve => {
+    const cancel = system.clock.after(Math.max(0, ms), end)
+    signal.addEventListener('abort', end)
+    function end(): void {
+      cancel()
+      signal.removeEventListener('abort', end)
+      resolve()
+    }
+  })
+}

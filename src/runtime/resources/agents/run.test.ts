@@ -23,7 +23,8 @@ describe.skipIf(!installed)('ocf:heartbeat:Dummy (package resource-agents)', () 
     const { executor, folder } = bench()
     const given = { ...dummy, interval: 10_000, parameters: new Map([['state', path.join(folder, 'dummy.state')]]) }
     expect(await executor.run(operation('monitor', given))).toEqual({
-      ...{ status: 0, code: 7 },
+      status: 0,
+      code: 7,
       reason: 'No process state file found',
     })
   })

@@ -2,9 +2,8 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { resultOf, notInstalled, unimplemented } from './ended.ts'
 import { codes, type Ended, type Operation, statuses } from './operation.ts'
-import { pause } from './pause.ts'
 import type { AgentPaths } from './paths.ts'
-import { type Leash, type Outcome, runProgram } from './program.ts'
+import { type Leash, type Outcome, pause, runProgram } from './program.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */
 const noSuchUnit = 5

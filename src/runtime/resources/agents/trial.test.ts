@@ -54,7 +54,8 @@ test('Trial fails as asked: by name, on one node, or while a file exists', async
 
 test('Trial reports which of its parameters is invalid', async () => {
   expect(await trial({ delay: 'long' }).run('validate-all')).toMatchObject({
-    ...{ status: 0, code: 2 },
+    status: 0,
+    code: 2,
     reason: "delay is 'long', and no time such as 500ms or 2s",
   })
   expect(await trial({ state: '/dev/null/here' }).run('start')).toMatchObject({ status: 0, code: 1 })

@@ -11,7 +11,7 @@ import { type Alert, alertsOf } from './configured.ts'
 import { type AlertEvent, changeEvents, fencingEvent, type Observed, resourceEvents } from './events.ts'
 import type { AlertSender } from './sender.ts'
 
-export interface AlertsOptions {
+interface AlertsOptions {
   readonly self: NodeId
   readonly clock: Clock
   readonly cluster: () => Cluster

@@ -5,7 +5,7 @@ import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'
 import { merged, nobody } from '../../../../gen/policy/values.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
-import { statuses } from '../agents/operation.ts'
+import { codeTexts, statuses } from '../agents/operation.ts'
 import { instanceOf } from '../operations.ts'
 
 /** The variables that an alert agent receives for an event, under Pacemaker's names without the prefix `CRM_alert_`. */
@@ -16,10 +16,6 @@ export interface AlertEvent {
 }
 
 /** These texts must equal Pacemaker's, since alert agents match them. */
-const exitCodes = [
-  ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
-  ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
-]
 const interruptions: Readonly<Record<number, string>> = {
   [statuses.cancelled]: 'Cancelled',
   [statuses.timedOut]: 'Timed Out',
@@ -29,7 +25,7 @@ const interruptions: Readonly<Record<number, string>> = {
 /** A probe with the expected result raises no event. `took` is in milliseconds. */
 export function resourceEvents(node: string, job: Job, { status, code }: Ending, took: number): AlertEvent[] {
   if (isProbe(job) && code === job.expected) return []
-  const desc = status === statuses.done ? (exitCodes[code] ?? 'degraded') : (interruptions[status] ?? 'error')
+  const desc = status === statuses.done ? (codeTexts[code] ?? 'degraded') : (interruptions[status] ?? 'error')
   const { task, interval, expected } = job
   return [
     {

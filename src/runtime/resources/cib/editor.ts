@@ -1,24 +1,24 @@
-import { ClusterShape, type Configuration } from '../../../../gen/cluster.ts'
+import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { clusterDelta, sourceDelta } from '../../../specs/externs/cib-delta.ts'
 import { printable } from '../agents/ended.ts'
+import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
 import { machineState } from '../machines.ts'
 import { listedSatellites, ringMembersOf, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
 import { type Surroundings, seconds } from '../surroundings.ts'
 import { epochOf, exported, storable } from './export.ts'
-import { missingAgents } from './missing-agents.ts'
 
 export type Refused = { readonly error: string; readonly stale?: true }
 export type EditResult =
   | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
   | Refused
 
-export type Preview = { readonly xml: string; readonly epoch: number; readonly warnings: readonly string[] }
+type Preview = { readonly xml: string; readonly epoch: number; readonly warnings: readonly string[] }
 
 export interface EditRequest {
   /** For the history and the log, so without values that may be secret. */
@@ -42,7 +42,7 @@ export interface Editor {
   readonly edit: (request: EditRequest) => Promise<EditResult>
 }
 
-export interface EditorOptions {
+interface EditorOptions {
   readonly node: Node
   readonly state: () => NodeState
   /** The nodes for a new CIB. */
@@ -156,3 +156,22 @@ function stale(request: EditRequest, epoch: number): Refused {
 }
 
 const unchanged = { content: rec({ kind: 'Unchanged' }), changed: setOf<string>([]), undo: '', warnings: [] }
+
+const maxNamed = 10
+
+/** Returns a warning for each primitive that is new or has a new agent, if this node lacks the agent. */
+function missingAgents(before: Cluster, after: Cluster, { whyMissing }: Executor): readonly string[] {
+  const old = new Map(before.cib.resources.items.map(one => [one.name, one]))
+  const found = after.cib.resources.items.flatMap(({ sort, name, class: standard, provider, type }) => {
+    const was = old.get(name)
+    if (sort !== 'Primitive' || (was?.class === standard && was.provider === provider && was.type === type)) return []
+    const why = whyMissing?.({ standard, provider, type })
+    return why === undefined ? [] : printable(`the agent of ${name} is not installed on this node: ${why}`)
+  })
+  if (found.length === 0) return []
+  return [
+    ...found.slice(0, maxNamed),
+    ...(found.length > maxNamed ? [`the same goes for ${found.length - maxNamed} more resources`] : []),
+    'without its agent a resource can neither start nor stop, and a failed stop gets the node fenced',
+  ]
+}

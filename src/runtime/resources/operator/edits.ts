@@ -9,7 +9,7 @@ import type { Request } from '../../protocol/request.ts'
 import type { EditRequest } from '../cib/editor.ts'
 import { withPair, withStandby } from '../cib/pairs.ts'
 
-export type EditCommand = Omit<Extract<Request, { readonly do: 'resources-edit' }>, 'do' | 'dryRun'>
+type EditCommand = Omit<Extract<Request, { readonly do: 'resources-edit' }>, 'do' | 'dryRun'>
 
 /** Adapts an edit to `EditRequest.change`. `prepare` adds the status, for edits that depend on it. */
 export function asChange(edit: Edit, prepare: Edit = root => root): EditRequest['change'] {

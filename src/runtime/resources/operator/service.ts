@@ -12,7 +12,7 @@ import { editRequestOf } from './edits.ts'
 import { type RestartContext, restart, stopRequestOf } from './restart.ts'
 import { idle } from './wait.ts'
 
-export interface OperatorRequests {
+interface OperatorRequests {
   readonly requests: Handlers
   /** Abandons the restarts that still hold a resource stopped, and calls `next` when none does. */
   readonly afterRestarts: (next: () => void) => void

@@ -16,7 +16,7 @@ import { instanceOf } from '../operations.ts'
 import { refused } from '../unsupported.ts'
 import { readSupply } from './supply.ts'
 
-export interface RemoteServiceOptions {
+interface RemoteServiceOptions {
   readonly folder: string
   /** Without it, agents are processes of this machine. */
   readonly agents?: AgentSystem

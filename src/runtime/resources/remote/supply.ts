@@ -2,7 +2,7 @@ import { decrypted, encryptedLike } from '../../../trace/encrypted.ts'
 import type { Call } from '../calls.ts'
 
 /** The data that a parent adds to a job, since a satellite has no CIB. */
-export interface Supply extends Pick<Call, 'ofResource' | 'attributes'> {
+interface Supply extends Pick<Call, 'ofResource' | 'attributes'> {
   /** Why the resource must not start. */
   readonly refusal?: string | undefined
 }

@@ -47,7 +47,13 @@ export function bench(options: Partial<ExecutorOptions> = {}): Bench {
 /** An operation of the test agent `ocf:test:Agent`. `more` overrides its fields. */
 export function operation(task: string, more: Partial<Operation> = {}): Operation {
   return {
-    ...{ resource: 'web', standard: 'ocf', provider: 'test', type: 'Agent', task, interval: 0, timeout: 20_000 },
+    resource: 'web',
+    standard: 'ocf',
+    provider: 'test',
+    type: 'Agent',
+    task,
+    interval: 0,
+    timeout: 20_000,
     parameters: new Map(),
     meta: new Map([['on_node', 'alpha']]),
     ...more,

@@ -70,7 +70,13 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   }
 
   const resources: Resources = createResources({
-    ...{ node, state: () => state, members: () => members, folder, hear, stop: () => undefined, log: () => undefined },
+    node,
+    state: () => state,
+    members: () => members,
+    folder,
+    hear,
+    stop: () => undefined,
+    log: () => undefined,
     executor: {
       run,
       whyMissing: agent => whyMissing(agent, paths),
@@ -90,7 +96,11 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   await resources.requests?.['resources-wait']?.({ do: 'resources-wait', timeout: undefined }, 0)
   calls.length = 0
   return {
-    ...{ folder, resources, calls, results, setQuorum },
+    folder,
+    resources,
+    calls,
+    results,
+    setQuorum,
     close: async () => {
       await Promise.all([control.close(), resources.close()])
       rmSync(folder, { recursive: true })
