@@ -5,7 +5,7 @@ import type { Refusal } from './events.ts'
 import { createDeliveryReader } from './incoming.ts'
 import { type Copied, createCopier, framed } from './outgoing.ts'
 
-/** A node that refuses a request (`refusal`), or cannot read it. */
+/** The node refused a request (see `refusal`) or could not parse it, or the connection failed. */
 export class GroupError extends Error {
   readonly refusal: Refusal | undefined
   constructor(message: string, refusal?: Refusal) {
@@ -17,11 +17,11 @@ export class GroupError extends Error {
 
 /** Requests and events over one control socket. */
 export interface Connection {
-  /** One after another: a request that has to wait is not overtaken by the next. Asks again as long as the node has no room. */
+  /** Queues a request behind all earlier ones, and retries it while the node answers TryAgain. */
   readonly inTurn: (request: object) => Promise<void>
-  /** Hands over a message, in turn. Those that wait for one answer go together in the next request. */
+  /** Queues a message. Messages that queue up during one request are batched into the next. */
   readonly send: (verb: SendVerb, body: Uint8Array) => Promise<void>
-  /** Not behind requests that wait. */
+  /** Sends a request ahead of the queue. */
   readonly atOnce: (request: object) => Promise<void>
   readonly closed: Promise<void>
   readonly close: () => Promise<void>
@@ -31,27 +31,23 @@ export type SendVerb = 'send' | 'view-send'
 
 const kinds: Readonly<Record<SendVerb, number>> = { send: frameKind.send, 'view-send': frameKind.viewSend }
 
-/** So many messages, or bytes of them, go together in one request; a larger message goes alone. */
+/** The limits of one batch. A larger message is sent alone. */
 const most = { messages: 256, bytes: 100_000 } as const
 
-/**
- * How long before a request that the node had no room for is made again, in milliseconds; twice as long each time, up to the
- * most. A rotation of the ring, about the first of these, may make room.
- */
+/** The exponential backoff after TryAgain, in milliseconds. The first delay is about one token rotation, which may free space. */
 const again = { first: 1, most: 160 } as const
 
-/** What fits into a frame by itself; no node takes so much. */
+/** The largest body that fits into a frame. It exceeds the limit of any node. */
 const longestBody = longestFrame - headSize - 4
 
-/** So much is read at once. */
 const readSize = 64 * 2 ** 10
 
-/** A line, and frames from there on. */
+/** This line switches the connection to the framed protocol. */
 const hello = '{"do":"frames"}\n'
 
 interface Answer {
   readonly result?: 'Ok' | Refusal
-  /** How many messages of the request the node has; `result` is of the one after these, if there is one. */
+  /** How many messages of the batch the node has accepted. `result` refers to the next one, if there is one. */
   readonly taken?: number
   readonly error?: string
 }
@@ -61,7 +57,6 @@ interface Message {
   readonly verb: SendVerb
 }
 
-/** What waits for its turn. */
 interface Waiting {
   readonly what: Message | { readonly request: object }
   readonly resolve: () => void
@@ -69,15 +64,14 @@ interface Waiting {
 }
 
 /**
- * Connects to a node on this machine; `onEvent` gets each event as it stands in the line, but for deliveries, which are read.
- * Rejects when none listens there, and when it does not speak in frames. Until it has said so it is told nothing: to an older
- * node a message would be lines of requests.
+ * Connects to a node on this machine. `onEvent` gets each event as parsed JSON, or as a decoded delivery. Rejects if no node listens or
+ * if it does not support frames. Nothing is sent until it confirms that it does: an older node would read a message as requests.
  */
 export function connect(path: string, onEvent: (event: object) => void): Promise<Connection> {
   return new Promise((resolve, reject) => {
     const inbox = new Inbox()
     let heard = greeted
-    // All that comes is read into the same memory, and out of it at once.
+    // All data is read into one buffer, and is consumed or copied before the next read.
     const onread = { buffer: Buffer.allocUnsafeSlow(readSize), callback: read }
     const socket = connectTrusted({ path, onread }, () => socket.write(hello))
     function read(size: number): boolean {
@@ -108,7 +102,7 @@ export function connect(path: string, onEvent: (event: object) => void): Promise
   })
 }
 
-/** Whatever listens there may have sent it. */
+/** Parses a line of JSON from a peer that may not be a Muster node. */
 export function readLine<T extends { readonly error?: string }>(line: string): T {
   try {
     return JSON.parse(line) ?? {}
@@ -117,7 +111,7 @@ export function readLine<T extends { readonly error?: string }>(line: string): T
   }
 }
 
-/** Also what is to be done when there is more in the inbox. */
+/** Returns the connection, and a function to call whenever the inbox has new data. */
 function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => void): [Connection, () => void] {
   const waiting: { readonly resolve: (answer: Answer) => void; readonly reject: (why: Error) => void }[] = []
   const queue: Waiting[] = []
@@ -156,7 +150,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
     })
   }
 
-  /** Asks in turn, until nothing waits. What the node has taken is said at once, whatever becomes of the rest. */
+  /** Sends queued requests until none is left. Accepted messages resolve at once, even if the rest of their batch is refused. */
   async function work(): Promise<void> {
     if (working) return
     working = true
@@ -167,7 +161,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
       try {
         await insist(next, took)
       } catch (error) {
-        // What came behind one that is refused has a turn of its own.
+        // Only the refused entry fails. Later ones are sent in the next request.
         queue.shift()?.reject(error as Error)
       }
     working = false
@@ -178,7 +172,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
     return 'verb' in what ? framed(kinds[what.verb], messages(what.verb)) : [textFrame(JSON.stringify(what.request))]
   }
 
-  /** Those at the head of the queue that may go together. */
+  /** The messages at the head of the queue that fit into one batch. */
   function messages(verb: SendVerb): Copied[] {
     const together: Copied[] = []
     let bytes = 0
@@ -191,7 +185,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
     return together
   }
 
-  /** Asks until the node does not say to try again; each time anew, as it may have taken some of it. */
+  /** Retries while the node answers TryAgain. The request is rebuilt each time, since the node may have accepted part of a batch. */
   async function insist(request: () => readonly Buffer[], took: (messages: number) => void): Promise<void> {
     for (let wait: number = again.first; ; wait = Math.min(2 * wait, again.most)) {
       const answer = await ask(request())
@@ -235,8 +229,8 @@ function refusal({ result, error }: Answer): GroupError {
   return new GroupError(error ?? `the node returned ${result}`, result === 'Ok' ? undefined : result)
 }
 
-/** Events come as they are declared, but for the bytes of those that were text. */
+/** Decodes the body of an event if it arrived as base64. */
 export function withBytes(said: { readonly body?: string | Uint8Array }): object {
-  // Never as a Buffer: of that, a slice would be no copy.
+  // The result is not a Buffer, whose `slice` would not copy.
   return typeof said.body !== 'string' ? said : { ...said, body: new Uint8Array(Buffer.from(said.body, 'base64')) }
 }

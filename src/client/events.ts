@@ -4,14 +4,14 @@ export interface Member {
   readonly pid: number
 }
 
-/** Why a process came or went, in the words of cpg_join(3). */
+/** Why a process joined or left, as in cpg_join(3). */
 export type Reason = 'join' | 'leave' | 'nodedown' | 'nodeup' | 'procdown'
 
 export interface Change extends Member {
   readonly reason: Reason
 }
 
-/** A message of a member, in the order that all members get; our own come, too. */
+/** A message, delivered to all members in the same order. The sender receives it too. */
 export interface Delivery {
   readonly event: 'deliver'
   readonly group: string
@@ -20,7 +20,7 @@ export interface Delivery {
   readonly body: Uint8Array
 }
 
-/** Who is in the group from here on, at the same place among the messages for all members that go on together. */
+/** The new membership of the group. All members that stay together receive it at the same point in the order of messages. */
 export interface Configuration {
   readonly event: 'configuration'
   readonly group: string
@@ -29,7 +29,7 @@ export interface Configuration {
   readonly joined: readonly Change[]
 }
 
-/** The ring below, once groups are synchronised on it. */
+/** The underlying Totem ring, reported once the groups are synchronised on it. */
 export interface RingChange {
   readonly event: 'ring'
   /** As corosync writes it: representative and sequence, both in hexadecimal. */
@@ -37,13 +37,13 @@ export interface RingChange {
   readonly members: readonly number[]
 }
 
-/** More waits for this client than it reads; it will be dropped if that goes on. `waiting` is in bytes. */
+/** The client reads too slowly, and will be dropped if its backlog keeps growing. `waiting` is the backlog in bytes. */
 export interface Slow {
   readonly event: 'slow'
   readonly waiting: number
 }
 
-/** Too much waited: the node has hung up, and this client has left its group. What waited is not all delivered. */
+/** The backlog grew too large: the node has disconnected the client, which has left its group. Part of the backlog is lost. */
 export interface Dropped {
   readonly event: 'dropped'
   readonly waiting: number
@@ -56,5 +56,5 @@ export interface Missed {
 
 export type GroupEvent = Delivery | Configuration | RingChange | Slow | Dropped | Missed
 
-/** What a node refuses a request with, by the names of cs_error_t. */
+/** The errors with which a node refuses a request, named as in cs_error_t. */
 export type Refusal = 'TryAgain' | 'Exist' | 'NotExist' | 'Busy' | 'TooBig' | 'NotSupported' | 'InvalidParam' | 'Access'

@@ -2,11 +2,11 @@ import type { Frame } from '../formats/control-frames.ts'
 import { groupText } from '../formats/group-name.ts'
 import type { Delivery } from './events.ts'
 
-/** Reads deliveries. The body is a copy: whoever gets it may do with it what they like, and it keeps nothing else alive. */
+/** Decodes delivery frames. The body is a copy, so the receiver may change it, and it keeps no other memory alive. */
 export function createDeliveryReader(): (frame: Frame) => Delivery {
-  // A client hears of one group for long.
+  // The last group name is cached, since a client rarely changes its group.
   let known = { bytes: new Uint8Array(0), group: '' }
-  // Of a Buffer, a slice would be no copy. Many frames come in one.
+  // `Buffer.slice` does not copy, so a plain view is used. It is cached, since one buffer holds many frames.
   let last = Buffer.alloc(0)
   let plain = new Uint8Array(0)
 

@@ -14,14 +14,14 @@ export interface ListedNode {
 }
 
 export interface NodeLists {
-  /** `member`: it is in the ring that this node or satellite knows of last. */
+  /** `member` is true for the nodes of the latest ring that this node or satellite knows. */
   readonly ring: readonly (ListedNode & { readonly member: boolean })[]
-  /** The configured ones, whether they have a parent or not. */
+  /** All configured satellites, whether they have a parent or not. */
   readonly satellites: readonly ListedNode[]
 }
 
 export interface ShutdownOptions extends NodeOptions {
-  /** Trackers can veto (the default); they are asked and cannot; they are not asked. */
+  /** `vetoable` (the default): trackers can veto. `regardless`: they are asked but cannot veto. `immediate`: they are not asked. */
   readonly mode?: 'vetoable' | 'regardless' | 'immediate'
 }
 
@@ -31,7 +31,7 @@ export interface TrackOptions extends NodeOptions {
 }
 
 export interface ShutdownTracker {
-  /** Resolves when the connection is gone, by whomever. */
+  /** Resolves when either side has closed the connection. */
   readonly closed: Promise<void>
   readonly close: () => Promise<void>
 }
@@ -53,7 +53,7 @@ export async function shutDown({ socket, mode }: ShutdownOptions): Promise<void>
   await once(socket, { do: 'shutdown', mode })
 }
 
-/** To be asked before `shutDown` or `corosync-cfgtool -H` stops the node. A signal asks nobody. */
+/** Registers `onShutdown` to be asked before `shutDown` or `corosync-cfgtool -H` stops the node. A Unix signal bypasses it. */
 export async function trackShutdown({ socket: path, onShutdown }: TrackOptions): Promise<ShutdownTracker> {
   const { socket, closed } = await request(path, { do: 'shutdown-track' }, async ({ event, vetoable }, socket) => {
     if (event !== 'shutdown') return

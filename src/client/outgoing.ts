@@ -1,6 +1,6 @@
 import { headSize, writeHead } from '../formats/control-frames.ts'
 
-/** Bytes that were copied once: whoever sends may go on with its own. With its length before it, as a frame has it. */
+/** A copy of a message with its length prefix, as in a frame. The sender may reuse its own buffer. */
 export interface Copied {
   readonly block: Buffer
   readonly from: number
@@ -8,10 +8,9 @@ export interface Copied {
 }
 
 const blockSize = 128 * 2 ** 10
-/** Of a message, before it. */
 const lengthSize = 4
 
-/** Copies messages one behind the other, so that those which go together lie together. A block goes with its last message. */
+/** Copies messages consecutively into blocks, so that a batch is contiguous. A block is freed with its last message. */
 export function createCopier(): (body: Uint8Array) => Copied {
   let block = Buffer.alloc(0)
   let at = 0
@@ -28,7 +27,7 @@ export function createCopier(): (body: Uint8Array) => Copied {
   }
 }
 
-/** One frame with these messages, in pieces: its head, and each run of messages that lie together. */
+/** Returns the buffers of one frame with these messages: its header, and each contiguous run of messages. */
 export function framed(kind: number, messages: readonly Copied[]): Buffer[] {
   const head = Buffer.allocUnsafe(headSize)
   const pieces: Buffer[] = [head]

@@ -14,12 +14,12 @@ export interface QuorumState {
 export interface QuorumOptions {
   /** The control socket of a running node or satellite. */
   readonly socket: string
-  /** Called with the present state, then at each change. If the node goes away, the last call is without quorum. */
+  /** Called with the current state, then at each change. If the node disconnects, the last call reports no quorum. */
   readonly onChange: (state: QuorumState) => void
 }
 
 export interface QuorumWatch {
-  /** Resolves when the connection is gone, by whomever. */
+  /** Resolves when either side has closed the connection. */
   readonly closed: Promise<void>
   readonly close: () => Promise<void>
 }
@@ -32,7 +32,7 @@ interface Line {
   readonly members?: readonly { readonly node: number }[]
 }
 
-/** Resolves after the first call of `onChange`. Rejects when nothing listens there, or what listens knows no quorum. */
+/** Resolves after the first call of `onChange`. Rejects if no node listens on the socket, or if it does not provide quorum. */
 export function watchQuorum({ socket: path, onChange }: QuorumOptions): Promise<QuorumWatch> {
   return new Promise((resolve, reject) => {
     let last: QuorumState | undefined
@@ -63,7 +63,7 @@ export function watchQuorum({ socket: path, onChange }: QuorumOptions): Promise<
         reject(new GroupError(error))
         socket.destroy()
       }
-      // A ring without a verdict is for the quorum device, and no loss of quorum.
+      // A ring whose quorum is still undecided is reported for the quorum device. It is not a loss of quorum.
       if (quorate === undefined || (undecided && last)) return
       resolve({ closed, close })
       report({ quorate, ...(ring !== undefined && { ring }), members: members.map(one => one.node) })

@@ -1,14 +1,14 @@
 import type { Dropped, Slow } from './events.ts'
 
-/** Names one view for ever, on all nodes. Of one lineage, generations only rise. */
+/** Identifies a view uniquely, on all nodes. Within a lineage, generations only increase. */
 export interface ViewName {
-  /** To be kept and compared. After the ring in which it began, with the representative in decimal, and the exchange in it: `1.2c/0`. */
+  /** An id to store and compare. It names the ring (representative in decimal) and the exchange in which it began: `1.2c/0`. */
   readonly lineage: string
   /** From 1. */
   readonly generation: number
 }
 
-/** A place in the one order of all that a process is told of membership, whatever it comes from. */
+/** A position in the total order of all membership events that a process receives. */
 export interface Stamp {
   /** As corosync writes it: representative and sequence, both in hexadecimal. */
   readonly ring: string
@@ -20,7 +20,7 @@ export interface Stamp {
 
 export interface ViewMember {
   readonly node: number
-  /** Of its process: another one after each start anew. */
+  /** Changes each time that the node's process restarts. */
   readonly incarnation: number
 }
 
@@ -34,15 +34,15 @@ export interface NodesChanged extends Stamped {
   readonly members: readonly number[]
 }
 
-/** Whether those who take part have quorum on this ring. */
+/** Whether the participating nodes have quorum on this ring. */
 export interface QuorumTold extends Stamped {
   readonly event: 'quorum'
   readonly quorate: boolean
 }
 
 /**
- * A view is open: messages come, and those of its members who were in the last view together have had the same in it.
- * `joined` were clean, and have no state: who goes on gives it to them. Who left and came back is in `left` and `joined`.
+ * A view is open, and messages are delivered in it. Members that shared the previous view received the same messages in it. The members
+ * in `joined` have no state, and must get it from the others. A member that left and returned is in both `left` and `joined`.
  */
 export interface ViewInstalled extends Stamped {
   readonly event: 'view'
@@ -53,9 +53,9 @@ export interface ViewInstalled extends Stamped {
 }
 
 /**
- * No view is open, and none will be before something changes: `no-quorum`; `several-dirty`, more than one part has state, and not
- * exactly one of them had quorum all along; `behind`, somebody remembers a later view than those who have state;
- * `unfenced`, of two nodes that may each act alone nobody has said that the other is fenced; `nobody` is in the group.
+ * No view can be opened, because of `no-quorum`; `several-dirty`: several partitions have state, and not exactly one of them kept quorum
+ * throughout; `behind`: a process remembers a later view than the processes with state; `unfenced`: two nodes may each act alone, and
+ * neither is confirmed as fenced; or `nobody`: the group is empty.
  */
 export interface Blocked extends Stamped {
   readonly event: 'blocked'
@@ -63,8 +63,8 @@ export interface Blocked extends Stamped {
 }
 
 /**
- * The process has to go, with its state: the view `by` goes on without it. `behind`: others went on while it was away;
- * `not-steady`: the others had quorum all along, and it had not; `not-named`: another part was named. It may join again, clean.
+ * The view `by` continues without this process, which must discard its state and may then join again. `behind`: the others continued
+ * while it was away; `not-steady`: they kept quorum throughout, and it did not; `not-named`: another partition was named.
  */
 export interface Evicted extends Stamped {
   readonly event: 'evicted'
@@ -73,7 +73,7 @@ export interface Evicted extends Stamped {
   readonly members: readonly ViewMember[]
 }
 
-/** A message of a member in the view that is open; our own come, too. */
+/** A message in the open view. The sender receives it too. */
 export interface ViewMessage {
   readonly event: 'message'
   readonly view: ViewName
@@ -81,13 +81,13 @@ export interface ViewMessage {
   readonly body: Uint8Array
 }
 
-/** So many of our messages, all that had not come back, were not sent and will not be. */
+/** This many of the client's messages, all that were not yet delivered to it, were not sent and never will be. */
 export interface Unsent {
   readonly event: 'unsent'
   readonly count: number
 }
 
-/** The process is out of the group, as it wished. */
+/** The process has left the group at its own request. */
 export interface Left {
   readonly event: 'left'
 }

@@ -6,42 +6,41 @@ import { MalformedRequest, message, Request } from './wire.ts'
 /** The shared memory between the server and one client. */
 export interface Channel {
   readonly pid: number
-  /** Each is `false` when the client's buffer is full. */
+  /** Both return `false` if the client's buffer is full. */
   readonly respond: (bytes: Buffer) => boolean
   readonly offer: (bytes: Buffer) => boolean
   readonly pause: (paused: boolean) => void
-  /** In a later turn of the event loop; `closed` follows. */
+  /** Disconnects in a later turn of the event loop; `closed` is then called. */
   readonly disconnect: () => void
 }
 
 export interface Attendant {
-  /** The bytes are valid until this returns. */
+  /** The buffers are valid only during the call. */
   readonly requests: (all: readonly Buffer[]) => void
   readonly closed: () => void
 }
 
-/** What the connections of a daemon share. */
 export interface Connections {
   readonly attend: (library: Library, channel: Channel) => Attendant
   readonly counts: () => { readonly connections: number; readonly queuedBytes: number; readonly dropped: number }
 }
 
-/** Bytes of events that wait for one client, and for all. The first has room for two of cpg's largest messages. */
+/** Limits on the bytes of queued events, for one client and for all. The first holds two of cpg's largest messages. */
 export const queueLimits = { client: 40 * 2 ** 20, all: 128 * 2 ** 20 } as const
-/** What a waiting event costs beside its bytes. */
+/** The bytes of memory that a queued event takes in addition to its content. */
 const eventOverhead = 128
 /** The libraries wait for each response, so only a faulty client has several outstanding. */
 const mostOutstanding = 16
 const longestRetry = 64
 
-/** Between channels and libraries: dispatches requests, queues events, and bounds what a client can cost. */
+/** Connects channels to libraries: dispatches requests, queues events, and limits the memory that a client can take. */
 export function createConnections(clock: Clock, log: (event: string, text: string) => void): Connections {
   const queues = new Set<{ bytes: number; readonly drop: (reason: string) => void }>()
   let [lastClient, queuedBytes, dropped] = [0, 0, 0]
 
   let lastCopy: WeakRef<Buffer> | undefined
 
-  /** The caller may use its buffer again. The members of a group get the same event one after the other, and share one copy. */
+  /** The caller may reuse its buffer. The members of a group get the same event in succession, and share one copy. */
   function copyOf(bytes: Buffer): Buffer {
     const last = lastCopy?.deref()
     if (last?.equals(bytes)) return last
@@ -86,7 +85,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
         longest.drop(`it has not read ${Math.round(longest.bytes / 2 ** 20)} MiB of events`)
     }
 
-    /** libqb does not report when a client's buffer has room again. */
+    /** Polls with exponential backoff, since libqb does not report when a client's buffer has space again. */
     function retry(ms: number): void {
       cancelRetry = clock.after(ms, () => {
         const full = events.findIndex(bytes => !channel.offer(bytes))

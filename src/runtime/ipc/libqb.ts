@@ -2,7 +2,7 @@
 export type Pointer = number | bigint
 type Native = (...given: unknown[]) => number
 
-/** What is used of koffi. Its own types would make it a condition of the build. */
+/** The part of koffi that is used here. Importing its own types would make the optional package a build dependency. */
 interface Koffi {
   readonly load: (path: string | null) => { readonly func: (prototype: string) => Native }
   readonly proto: (result: string, parameters: readonly string[]) => unknown
@@ -18,7 +18,7 @@ export interface Readiness {
   readonly disconnect: boolean
 }
 export type Ready = (status: number, events: Readiness) => void
-/** Polling ends when this is collected. */
+/** Polling ends when this handle is garbage-collected. */
 export interface Poll {
   readonly start: (wanted: Readiness, ready: Ready) => void
   readonly close: () => void
@@ -36,7 +36,7 @@ const prototypes = {
   disconnect: 'void qb_ipcs_disconnect(uintptr_t)',
   stats: 'int qb_ipcs_connection_stats_get(uintptr_t, void *, int)',
   bufferSize: 'int qb_ipcs_connection_get_buffer_size(uintptr_t)',
-  // Of libc, which libqb links.
+  // These are functions of libc, which libqb links.
   copy: 'void memcpy(void *, uintptr_t, size_t)',
   ioctl: 'int ioctl(int, unsigned long, void *)',
   shutdown: 'int shutdown(int, int)',
@@ -44,14 +44,14 @@ const prototypes = {
 
 /** The server half of libqb (qbipcs.h), without its event loop. */
 export interface Libqb extends Readonly<Record<keyof typeof prototypes, Native>> {
-  /** The address of a function that C can call. It is never released. */
+  /** Registers `body` as a C callback and returns its address. It is never released. */
   readonly callback: (parameters: readonly string[], body: (...given: never[]) => number | undefined) => bigint
   /** Calls a `qb_ipcs_dispatch_fn_t`. */
   readonly dispatch: (callee: unknown, fd: number, events: number, data: Pointer) => number
   readonly poll: Koffi['node']['poll']
 }
 
-/** Rejects with what is missing, and how to get it. */
+/** Rejects with an error that names the missing dependency and how to install it. */
 export async function loadLibqb(): Promise<Libqb> {
   if (process.platform !== 'linux' || !['x64', 'arm64'].includes(process.arch))
     throw new Error(`--corosync-ipc requires Linux on x64 or arm64; this is ${process.platform} on ${process.arch}`)
@@ -87,7 +87,7 @@ function mapLargeBlocks(library: ReturnType<Koffi['load']>): void {
     mallopt(M_MMAP_THRESHOLD, 2 ** 20)
     mallopt(M_TRIM_THRESHOLD, 4 * 2 ** 20)
   } catch {
-    // Another C library, which maps large blocks anyway.
+    // Other C libraries lack mallopt, and map large blocks anyway.
   }
 }
 

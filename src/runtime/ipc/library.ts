@@ -9,16 +9,16 @@ import type { QuorumStatus } from '../groups/quorum-info.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { Request } from './wire.ts'
 
-/** The server side of one of corosync's client libraries. As a `Service` it takes the signals of the node. */
+/** The server side of one of corosync's client libraries. As a `Service` it receives the signals of the node. */
 export interface Library extends Service {
   /** The name that its clients connect to. */
   readonly name: 'cmap' | 'cfg' | 'cpg' | 'quorum' | 'votequorum'
   readonly open: (connection: Connection) => Session
 }
 
-/** One handle of a client. Nothing here throws or waits, also after the client has gone. */
+/** The connection of one client handle. No method throws or blocks, even after the client has disconnected. */
 export interface Connection {
-  /** Negative, so that the machines can tell it from every client of the control socket. */
+  /** The id is negative, so it differs from that of every client of the control socket. */
   readonly client: number
   readonly pid: number
   /** Queued while the client's buffer is full. A client that falls too far behind is disconnected. */
@@ -28,15 +28,15 @@ export interface Connection {
   readonly pause: (paused: boolean) => void
 }
 
-/** Gives the response; `undefined` only where the client waits for none. If it throws, the client is disconnected. */
+/** Returns the response, or `undefined` if the client expects none. If it throws, the client is disconnected. */
 export type Handler = (request: Request) => Buffer | Promise<Buffer> | undefined
 
 export interface Session {
-  /** By request id. Any other is answered with CS_ERR_NOT_SUPPORTED. Handlers run between the steps of the node. */
+  /** The handlers, by request id. Other ids get CS_ERR_NOT_SUPPORTED. Handlers run between the steps of the node. */
   readonly requests: Readonly<Record<number, Handler>>
-  /** After the requests that arrived together. */
+  /** Called after each batch of requests. */
   readonly flush?: () => void
-  /** Once, between the steps of the node. */
+  /** Called once, between the steps of the node. */
   readonly closed?: () => void
 }
 
@@ -44,7 +44,7 @@ export interface Session {
 export interface IpcContext {
   readonly daemon: Assembly
   readonly host: ServedHost
-  /** It has one of these two. */
+  /** Exactly one of `ring` and `satellite` is present. */
   readonly ring?: RingContext
   readonly satellite?: SatelliteContext
 }
@@ -61,7 +61,7 @@ export interface RingContext {
   /** The configuration in force. */
   readonly conf: () => CorosyncConf
   readonly reloads: Reloader
-  /** Of the nodes that this one speaks with, on the first link. */
+  /** The addresses of the nodes that this one communicates with, on the first link. */
   readonly addresses: () => ReadonlyMap<NodeId, string>
   readonly transport: Transport
   readonly quorum: Quorum

@@ -4,18 +4,18 @@ import type { Libqb, Pointer, Poll, Readiness } from './libqb.ts'
 
 export interface ServerOptions {
   readonly name: string
-  /** 0, or the errno with which the client is refused. */
+  /** Returns 0 to accept the client, or the errno with which it is refused. */
   readonly admit: (uid: number, gid: number) => number
   readonly attend: (channel: Channel) => Attendant
 }
 
-/** What corosync's libraries ask for, for each of a connection's three ring buffers. */
+/** The size that corosync's libraries request for each of a connection's three ring buffers. */
 export const bufferSize = 2 ** 20
 
 const [POLLIN, POLLOUT, POLLHUP] = [1, 4, 16]
 const FIONREAD = 0x541b
 const SHUT_RDWR = 2
-/** Any local user can connect, and libqb waits for a handshake without limit. The oldest connection makes room for a new one. */
+/** Any local user can connect, and libqb has no handshake timeout. Beyond this limit, the oldest pending connection is closed. */
 const mostHandshakes = 128
 const sharedMemory = 1
 /** `multicastsOff` is the level at which libcpg returns CS_ERR_TRY_AGAIN. */
@@ -31,28 +31,28 @@ interface Watch {
   poll?: Poll
 }
 
-/** The requests of one dispatch. Each fits, since the dispatch ends when half of it is full. */
+/** Holds the requests of one dispatch. Every request fits, since the dispatch ends once the buffer is more than half full. */
 const inbox = Buffer.allocUnsafeSlow(2 * bufferSize)
 const unread = new Int32Array(1)
 
-/** A server of libqb with shared memory, whose descriptors are in Node's event loop. Returns what closes it. */
+/** Opens a shared-memory libqb server whose descriptors Node's event loop polls. Returns a function that closes it. */
 export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): () => void {
   const watches = new Map<number, Watch>()
   const clients = new Map<Pointer, Attendant>()
   const pausing = new Set<Pointer>()
   let [held, serving] = [false, true]
   let [requests, filled, announced]: [Buffer[], number, number] = [[], 0, 0]
-  /** Libraries are not called from within libqb, which uses a connection after its callbacks. */
+  /** Closed connections are reported after the dispatch, because libqb still uses a connection after its callbacks return. */
   let gone: Attendant[] = []
 
   function ready(fd: number, watch: Watch, status: number, got: Readiness): void {
     const client = clients.get(watch.data)
     const input = got.readable || got.disconnect
-    // A client writes a request to shared memory, then a byte to the socket. libqb waits without limit for the byte of
-    // each request that it has read, so a client stopped between the two would stop the node: only those are read.
+    // A client writes a request to shared memory, then a byte to the socket. libqb blocks until it has the byte of each request that it
+    // has read, so a client stopped between the two would block the node. Only requests whose byte has arrived are read.
     announced = client && input && qb.ioctl(fd, FIONREAD, unread) === 0 ? (unread[0] as number) : 0
     const readable = client ? announced > 0 : got.readable
-    // What a client sent before it disconnected is read first.
+    // Requests that a client sent before it disconnected are read first.
     const events = readable ? POLLIN : status < 0 || input ? POLLHUP : 0
     qb.dispatch(watch.dispatcher, fd, events | (got.writable ? POLLOUT : 0), watch.data)
     if (watch.data === server) limitHandshakes()
@@ -70,7 +70,7 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
     for (const [fd] of pending.slice(0, -mostHandshakes)) qb.shutdown(fd, SHUT_RDWR)
   }
 
-  /** libqb has flow control for a whole server only. It changes between turns, so every client is read in each. */
+  /** libqb has flow control only for a whole server. It is switched between turns of the event loop, so no client is starved. */
   function regulate(again = false): void {
     setImmediate(() => {
       if (!serving || (held === pausing.size > 0 && !again)) return
@@ -86,7 +86,7 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
     for (const client of all) client.closed()
   }
 
-  /** `size` is the client's claim. A negative result ends the dispatch, and the request counts as read. */
+  /** `size` comes from the client and is not trusted. A negative result ends the dispatch, and the request counts as read. */
   function requested(_connection: Pointer, data: Pointer, size: Pointer): number {
     const request = inbox.subarray(filled, filled + (size <= bufferSize ? Number(size) : 0))
     qb.copy(request, data, request.length)
@@ -96,7 +96,7 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
   }
 
   function arm(fd: number, watch: Watch): void {
-    // libqb reads nothing while it is held, so to poll for input would spin.
+    // libqb reads nothing while the server is throttled, so polling for input would spin.
     const readable = !(held && clients.has(watch.data))
     const wanted = { readable, writable: (watch.events & POLLOUT) !== 0, disconnect: readable }
     const told = (status: number, got: Readiness) => ready(fd, watch, status, got)
@@ -118,7 +118,7 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
   function created(connection: Pointer): undefined {
     const stats = Buffer.alloc(64)
     qb.stats(connection, stats, 0)
-    // libqb uses the address of a closed connection again.
+    // libqb reuses the address of a closed connection.
     const live = () => clients.get(connection) === client
     const client: Attendant = attend({
       pid: stats.readInt32LE(0),
@@ -146,7 +146,7 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
     if (pausing.delete(connection)) regulate()
   }
 
-  /** The client chooses the size of the buffers, and libqb allocates them after this. */
+  /** The client chooses the size of the buffers, and libqb allocates them after this callback. */
   function accept(connection: Pointer, uid: number, gid: number): number {
     return -(qb.bufferSize(connection) > bufferSize ? EMSGSIZE : admit(uid, gid))
   }
@@ -167,7 +167,7 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
     server,
     BigUint64Array.of(0n, qb.callback(watching, watch), qb.callback(watching, change), qb.callback(['int'], unwatch)),
   )
-  // A request is then never longer than the memory behind it, whatever it claims.
+  // With this size enforced, a request never extends beyond its shared memory, whatever length it claims.
   qb.enforceBufferSize(server, bufferSize)
   const failure = -qb.run(server)
   if (failure === EADDRINUSE)

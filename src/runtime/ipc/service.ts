@@ -1,3 +1,7 @@
+/*
+ * The server side of corosync's client libraries (`--corosync-ipc`). `server.ts` runs libqb's shared-memory transport, `connection.ts`
+ * dispatches requests and queues events, and each subfolder translates one library's requests into signals of the machines.
+ */
 import { constants } from 'node:os'
 import type { Service } from '../daemon/service.ts'
 import { sparing } from '../host/sparing.ts'
@@ -11,11 +15,11 @@ import { quorumLibrary } from './quorum/service.ts'
 import { openServer } from './server.ts'
 import { votequorumLibrary } from './votequorum/service.ts'
 
-/** Each takes 3 MiB of /dev/shm. Pacemaker has six. */
+/** Each connection takes 3 MiB of /dev/shm. Pacemaker opens six. */
 const mostConnections = 512
 const { EACCES, EMFILE } = constants.errno
 
-/** Serves corosync's client libraries from this daemon. Rejects without koffi or libqb, and beside another server. */
+/** Starts the servers of all libraries. Rejects if koffi or libqb is missing, or if another process already serves them. */
 export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
   const { host, daemon, ring } = context
   const qb = await loadLibqb()

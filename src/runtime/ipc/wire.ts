@@ -1,4 +1,4 @@
-/** cs_error_t, by the names that the machines use for their answers. */
+/** The values of cs_error_t, under the names that the machines use in their answers. */
 export const errors = {
   ...{ Ok: 1, Library: 2, Version: 3, Init: 4, Timeout: 5, TryAgain: 6, InvalidParam: 7, NoMemory: 8, BadHandle: 9 },
   ...{ Busy: 10, Access: 11, NotExist: 12, NameTooLong: 13, Exist: 14, NoSpace: 15, Interrupt: 16, NameNotFound: 17 },
@@ -10,7 +10,7 @@ export type CsError = keyof typeof errors
 /** A request that is shorter than its fields, or that gives a length beyond its end. */
 export class MalformedRequest extends Error {}
 
-/** The bytes of a request, header included, as a little-endian machine of 64 bits lays them out. No read leaves them. */
+/** A request, including its header, in the layout of a little-endian 64-bit machine. Every read is bounds-checked. */
 export class Request {
   readonly bytes: Buffer
 
@@ -42,17 +42,17 @@ export class Request {
     return this.bytes.readBigUInt64LE(this.#within(at, 8))
   }
 
-  /** A copy. */
+  /** Returns a copy. */
   slice(at: number, length: number): Buffer {
     return Buffer.from(this.bytes.subarray(this.#within(at, length), at + length))
   }
 
-  /** Exactly these bytes, a character for each. */
+  /** Reads exactly `length` bytes, as one character each. */
   latin1(at: number, length: number): string {
     return this.bytes.toString('latin1', this.#within(at, length), at + length)
   }
 
-  /** A C string in a field of this size, a character for each byte. */
+  /** Reads a NUL-terminated string from a field of `size` bytes. */
   text(at: number, size: number): string {
     return this.latin1(at, size).split('\0', 1)[0] ?? ''
   }
@@ -63,10 +63,10 @@ export class Request {
   }
 }
 
-/** A number or boolean is a u32, a bigint a u64, a string a byte for each character, and a list is of u32. */
+/** A number or boolean is written as a u32, a bigint as a u64, a string as Latin-1, and a list as an array of u32. */
 export type Field = number | boolean | bigint | string | Uint8Array | readonly number[]
 
-/** A response or an event, with its fields by offset. The header takes 24 bytes. */
+/** Encodes a response or an event. `fields` are keyed by their offsets. The header takes 24 bytes. */
 export function message(id: number, error: CsError, size = 24, fields: Readonly<Record<number, Field>> = {}): Buffer {
   const bytes = Buffer.alloc(size)
   bytes.writeInt32LE(id, 0)
@@ -76,7 +76,7 @@ export function message(id: number, error: CsError, size = 24, fields: Readonly<
   return bytes
 }
 
-/** The cs_error_t for what a machine answered. */
+/** Converts the answer of a machine to a cs_error_t. */
 export function errorOf(answer: { readonly result: string } | { readonly error: string }): CsError {
   if ('error' in answer) return 'Library'
   return Object.hasOwn(errors, answer.result) ? (answer.result as CsError) : 'InvalidParam'

@@ -6,7 +6,7 @@ import { satelliteProvider } from '../groups/quorum-info.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { type Breakage, breakages } from './link.ts'
 
-/** The answer to `quorum` and `watch` on a satellite, which is not told of votes. */
+/** The answer to `quorum` and `watch` on a satellite, which knows no votes. */
 export type SatelliteQuorum = {
   readonly node: NodeId
   readonly provider: typeof satelliteProvider
@@ -20,16 +20,16 @@ export type SatelliteQuorum = {
 export interface Follower extends Listener {
   readonly status: () => { readonly [name: string]: Json }
   readonly parent: () => NodeId | undefined
-  /** A connection has ended, and the machine is about to hear of it. */
+  /** Records why a connection ended. Called before the machine gets the signal `Lost`. */
   readonly broke: (peer: NodeId, why: Breakage) => void
-  /** This satellite stops, and tells its parent so. */
+  /** Records that this satellite is shutting down. */
   readonly leaves: () => void
-  /** How often it got a parent, and how often messages were missing. */
+  /** How often the satellite was attached to a parent, and how often it missed messages. */
   readonly counts: () => { readonly attached: number; readonly missed: number }
   readonly quorum: () => SatelliteQuorum
-  /** The client is sent `quorum` again at each change. */
+  /** Subscribes the client to changes of `quorum`, and returns the current value. */
   readonly watch: (client: number) => SatelliteQuorum
-  /** This client has to do with groups. */
+  /** Registers a client that uses process groups, so that it is notified of missed messages. */
   readonly has: (client: number) => void
   readonly gone: (client: number) => void
 }
@@ -38,7 +38,7 @@ interface Attached {
   readonly parent: NodeId
 }
 
-/** `Release` does not say why. */
+/** The message `Release` carries no reason. */
 const released = 'it has released this satellite (a stop, a move, a reload, a new ring or a loss of quorum)'
 
 export function createFollower(

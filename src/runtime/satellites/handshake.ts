@@ -10,15 +10,15 @@ import { type Direction, direction } from '../ring/sealing.ts'
  *     satellite  nonce 32, proof 32
  *     parent     proof 32
  *
- * All sizes are fixed, so that a stranger is given no memory. Numbers are little endian. A proof is an HMAC-SHA-256 over who
- * proves and all that came before it.
+ * All sizes are fixed, so an unauthenticated peer cannot cause allocations. Numbers are little endian. A proof is an HMAC-SHA-256 over
+ * the prover's role and all earlier bytes of the handshake.
  */
 const magic = Buffer.from('MSAT\x01', 'latin1')
 const nonceSize = 32
 const proofSize = 32
 export const sizes = { greeting: 17 + nonceSize, answer: nonceSize + proofSize, proof: proofSize } as const
 
-/** Both directions of a connection, as one of its ends has them. */
+/** The ciphers for the two directions of a connection, as seen from one end. */
 export interface Sealed {
   readonly out: Direction
   readonly into: Direction
@@ -39,7 +39,7 @@ export function greeting(key: Authkey, { parent, satellite }: Ends, nonce: Uint8
   return made
 }
 
-/** Who greets whom; nothing, when it is no greeting or under another key. */
+/** Returns the ids in a greeting, or `undefined` if the magic number or the key id is wrong. */
 export function readGreeting(key: Authkey, bytes: Buffer): Ends | undefined {
   if (!bytes.subarray(0, magic.length).equals(magic) || bytes.readUInt32LE(5) !== key.id) return undefined
   return { parent: bytes.readUInt32LE(9), satellite: bytes.readUInt32LE(13) }
@@ -68,7 +68,7 @@ function proof(key: Authkey, who: string, ...parts: readonly Uint8Array[]): Buff
   return hmac.digest()
 }
 
-/** Keys of this connection alone, one for each direction. */
+/** Derives the session keys of this connection, one for each direction. */
 export function sealedAs(side: keyof Ends, key: Authkey, ends: Ends, greeted: Buffer, answered: Buffer): Sealed {
   const sessions = {
     parent: greeted.toString('latin1', 17),

@@ -6,21 +6,21 @@ import type { Sealed } from './handshake.ts'
 
 /** A frame is a length (4 bytes, little endian) and an encrypted message. An empty message is a heartbeat. */
 export const longestFrame = 2 * 2 ** 20
-/** A peer that leaves so many bytes unread is cut off: the ring waits for nobody. */
+/** A peer with more than this many bytes unread is disconnected, since the ring must not wait for it. */
 export const mostUnread = 8 * 2 ** 20
-/** Bytes that a waiting message costs beyond its own. */
+/** The bytes of memory that a queued message takes in addition to its content. */
 const entryCost = 128
-/** Bytes that are encrypted for one write, and that are read ahead of the machine. */
+/** About this many bytes are encrypted for one write, and are read ahead of the machine. */
 const chunkSize = 64 * 2 ** 10
-/** After so many milliseconds without a write, a heartbeat is sent. */
+/** A heartbeat is sent after this many milliseconds without a write. */
 const beat = 5_000
-/** After so many without data the connection is closed: 15 to 20 s after the peer or the network has failed. */
+/** The connection is closed after this many milliseconds without data: 15 to 20 s after the peer or the network has failed. */
 const longestSilence = 20_000
-/** Milliseconds for the last messages to leave. */
+/** How many milliseconds `finish` allows for sending the remaining messages. */
 const linger = 2_000
 const heartbeat = new Uint8Array(0)
 
-/** Why a connection ends: as counters name it, and as the log says it. */
+/** The reasons why a connection ends. The keys name counters, and the values are for the log. */
 export const breakages = {
   closed: 'the other end closed the connection',
   broken: 'the connection was reset or timed out',
@@ -31,13 +31,13 @@ export const breakages = {
 } as const
 export type Breakage = keyof typeof breakages
 
-/** The first frames in each direction are those that bind a satellite. */
+/** The first two frames in each direction attach the satellite, so they have priority. */
 const urgencyAfter = (frames: number): Urgency => (frames < 2 ? 'adoption' : 'traffic')
 
 export interface LinkOptions {
   readonly socket: Socket
   readonly sealed: Sealed
-  /** In place of `mostUnread`. */
+  /** Overrides `maxUnread`. */
   readonly backlog?: number
   readonly take: (bytes: Uint8Array) => void
   readonly closed: (why: Breakage) => void
@@ -54,14 +54,14 @@ export class Link {
   readonly #silence = setTimeout(() => this.#end('silent'), longestSilence).unref()
   #phase: 'open' | 'finishing' | 'over' = 'open'
   #outbox: Uint8Array[] = []
-  /** The first message of the outbox that is not written yet, and the bytes from there on. */
+  /** The index of the first unsent message in the outbox, and the cost in bytes of all unsent messages. */
   #next = 0
   #waiting = 0
   #writing = false
   #reading = false
   #sent = 0
   #received = 0
-  /** Why the socket closed. What arrived before that is still read. */
+  /** Why the socket closed. Data that arrived before that is still read. */
   #hungUp: Breakage | undefined
 
   constructor(options: LinkOptions) {
@@ -75,7 +75,7 @@ export class Link {
     if (socket.destroyed) this.#hangUp('closed')
   }
 
-  /** Never waits, and never calls back before it returns. The bytes must not change afterwards. */
+  /** Never blocks, and never calls back synchronously. The bytes must not change afterwards. */
   send(bytes: Uint8Array): void {
     if (this.#phase !== 'open') return
     this.#outbox.push(bytes)
@@ -84,7 +84,7 @@ export class Link {
     else this.#writeSoon()
   }
 
-  /** Hangs up once all is sent; `closed` is not called. */
+  /** Closes the connection once all messages are sent, without calling `closed`. */
   finish(): void {
     if (this.#phase !== 'open') return
     this.#phase = 'finishing'
@@ -158,7 +158,7 @@ export class Link {
     this.#reading = false
     while (this.#phase === 'open' && this.#readFrame())
       if (sliceIsOver()) {
-        // While we are behind with reading, the socket is paused.
+        // The socket is paused while the inbox is full, so the silence is not the peer's fault.
         if (this.#inbox.size > chunkSize) this.#silence.refresh()
         this.#readSoon()
         return
@@ -168,13 +168,13 @@ export class Link {
     else this.#end(this.#hungUp)
   }
 
-  /** Whether there may be another. */
+  /** Returns whether a frame was consumed. */
   #readFrame(): boolean {
     if (this.#inbox.announced > longestFrame) this.#end('frame too long')
     const frame = this.#inbox.frame()
     if (!frame) return false
     const content = frame.bytes.subarray(frame.from - 1, frame.to)
-    // A frame that was dropped, replayed or reordered on the way has another number than the next.
+    // A dropped, replayed or reordered frame shows as an unexpected sequence number.
     const inOrder = content.length >= overhead && readCounter(content) === this.#received++
     const opened = inOrder ? this.#options.sealed.into.open(content) : undefined
     if (!opened) this.#end('not authentic')

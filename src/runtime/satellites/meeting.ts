@@ -15,14 +15,13 @@ import {
   sizes,
 } from './handshake.ts'
 
-/** Milliseconds that a handshake may take. */
 const patience = 10_000
 
 export interface Met extends Ends {
   readonly sealed: Sealed
 }
 
-/** The parent's side, on a connection that it has made. Rejects with why the other is not the satellite; the socket is closed then. */
+/** Runs the parent's side of the handshake on an outgoing connection. On failure it closes the socket and rejects. */
 export function meetSatellite(socket: Socket, key: Authkey, ends: Ends, nonce: Uint8Array): Promise<Met> {
   return inTime(socket, async () => {
     const greeted = greeting(key, ends, nonce)
@@ -35,7 +34,7 @@ export function meetSatellite(socket: Socket, key: Authkey, ends: Ends, nonce: U
   })
 }
 
-/** The satellite's side. Rejects with what the stranger did wrong; the socket is closed then. */
+/** Runs the satellite's side of the handshake. On failure it closes the socket and rejects. */
 export function meetParent(socket: Socket, key: Authkey, self: NodeId, nonce: Uint8Array): Promise<Met> {
   return inTime(socket, async () => {
     const greeted = await read(socket, sizes.greeting)
@@ -65,14 +64,14 @@ async function inTime(socket: Socket, meet: () => Promise<Met>): Promise<Met> {
   }
 }
 
-/** So many bytes, and no more: what comes behind them stays where it is. */
+/** Reads exactly `size` bytes, and leaves later ones in the stream. */
 function read(socket: Socket, size: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const look = () => {
       const bytes: Buffer | null = socket.read(size)
       if (bytes === null) return
       done()
-      // At the end of a stream it gives what there is.
+      // At the end of the stream, `read` may return fewer bytes.
       if (bytes.length === size) resolve(bytes)
       else reject(new Error('hung up'))
     }

@@ -9,9 +9,9 @@ import type { MessageCodec } from './codec.ts'
 import { type Breakage, Link } from './link.ts'
 import { meetSatellite } from './meeting.ts'
 
-/** The connections of a parent. One is made to say `Hello`, and ends after `Release`; the machine decides both. */
+/** The connections of a parent. Sending `Hello` opens one, and sending `Release` closes it; the machine decides both. */
 export interface ParentLinks {
-  /** Whether this message is one for satellites. */
+  /** Whether the message is of a kind that satellites receive. */
   readonly carries: (message: Named) => boolean
   readonly send: (to: NodeId, message: Named) => void
   readonly close: () => void
@@ -19,20 +19,20 @@ export interface ParentLinks {
 
 export interface ParentLinksOptions {
   readonly self: NodeId
-  /** Those in force: a reload changes both. */
+  /** These return the current values, which a reload can change. */
   readonly key: () => Authkey
   readonly satellites: () => ReadonlyMap<NodeId, SatelliteConf>
-  /** What satellites take, and what they say. */
+  /** The codecs for messages to and from satellites. */
   readonly codecs: { readonly out: MessageCodec; readonly into: MessageCodec }
   readonly deliver: (from: NodeId, message: Named) => void
-  /** The connection to a satellite broke, or, without a cause, could not be made. */
+  /** Called with the reason when a connection breaks, and without one when it cannot be established. */
   readonly lost: (satellite: NodeId, why?: Breakage) => void
   readonly counters: Counters
 }
 
 export function createParentLinks(options: ParentLinksOptions): ParentLinks {
   const { self, key, satellites, codecs, deliver, lost, counters } = options
-  /** The latest connection to each: made, or being made for what it is to say first. */
+  /** The latest connection to each satellite, which may still be opening. */
   const connections = new Map<NodeId, Connection>()
 
   function open(to: NodeId, first: Named): void {
@@ -72,7 +72,7 @@ export function createParentLinks(options: ParentLinksOptions): ParentLinks {
     )
   }
 
-  /** Without a signal to the machine: it knows, or has another. */
+  /** Closes a connection without signalling `Lost`: the machine has released or replaced it, or the node is stopping. */
   function drop(satellite: NodeId): void {
     const old = connections.get(satellite)
     connections.delete(satellite)
@@ -93,7 +93,7 @@ export function createParentLinks(options: ParentLinksOptions): ParentLinks {
   }
 }
 
-/** It waits for its slice, then has a socket, and after the handshake a link. */
+/** A connection is empty until its time slice, then has a socket, and after the handshake a link. */
 interface Connection {
   socket?: Socket
   link?: Link

@@ -1,3 +1,8 @@
+/*
+ * The parent's side of satellites; `satellite-live.ts` is the satellite's side. The machines `Parent` and `Satellite` make all decisions.
+ * This folder carries their messages: a parent connects to a satellite over TCP (`parent-links.ts`, `satellite-server.ts`), both prove
+ * that they have the key (`handshake.ts`), and then they exchange encrypted frames (`link.ts`).
+ */
 import type { ParentState } from '../../../gen/satellite/parent.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
@@ -17,10 +22,10 @@ import { createParentLinks, type ParentLinks } from './parent-links.ts'
 import { parentsNow, reportOf } from './report.ts'
 import type { SatellitesFile } from './satellites-file.ts'
 
-/** What the list of satellites says to the machine `Parent`. */
+/** Converts the list of satellites to the configuration of the machine `Parent`. */
 export function parentConfig({ satellites, capacities, ring }: SatellitesFile): MachineConfig {
   const all = capacities.size === 0 ? [] : ring.map(id => [id, capacities.get(id) ?? maxSatellites] as const)
-  // Only those that are named are waited for, so the others need not run Muster. To name none would mean all.
+  // Only the listed parents are waited for, so other nodes need not run Muster. An empty list would mean all nodes.
   const parents = all.filter(([, capacity]) => capacity > 0)
   return {
     satellites: mapOf([...satellites.values()].map(({ id, parents }) => [id, new List(parents)] as const)),
@@ -28,7 +33,7 @@ export function parentConfig({ satellites, capacities, ring }: SatellitesFile): 
   }
 }
 
-/** What a node is started with that has satellites. */
+/** The start options of a ring node that has satellites. */
 export interface Parenthood {
   readonly listing: Listing
   /** The machine at the other end. */
@@ -36,13 +41,13 @@ export interface Parenthood {
 }
 
 export interface ParentPorts {
-  /** There is none while the node starts. */
+  /** Returns `undefined` while the node starts. */
   readonly host: () => Host | undefined
   readonly counters: Counters
   readonly log: (event: string, text: string) => void
 }
 
-/** The satellites of a ring node: its connections to them, and what an operator sees of them. */
+/** A ring node's connections to its satellites, with their status and metrics. */
 export interface ParentService {
   readonly links: ParentLinks
   readonly listing: () => Listing

@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/machine.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import type { SatellitesFile } from './satellites-file.ts'
 
-/** `absent`: no parent reaches it or has room for it, or it has left. */
+/** `absent` means that no parent reaches the satellite or has capacity for it, or that it has left. */
 export const satelliteStates = ['attached', 'connecting', 'absent'] as const
 
 export type SatelliteRow = {
@@ -26,7 +26,7 @@ export type ParentRow = {
   /** Absent without a limit; 0 for a node that is no parent. */
   readonly capacity?: number
   readonly drained: boolean
-  /** How many are attached to it. */
+  /** The number of satellites that are attached to this node. */
   readonly satellites: number
 }
 
@@ -66,7 +66,7 @@ export function reportOf(state: ParentState, file: SatellitesFile, ring: readonl
   return { active: state.phase === 'Acting', parents, satellites }
 }
 
-/** For `muster status`: by satellite its parent, or `null`. */
+/** Maps each satellite to its parent or to `null`, for `muster status`. */
 export function parentsNow({ known }: ParentState): Readonly<Record<string, NodeId | null>> {
   return Object.fromEntries([...known].map(([id, one]) => [id, parentOf(one)]))
 }

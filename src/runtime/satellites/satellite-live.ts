@@ -33,13 +33,13 @@ export interface SatelliteListing extends Listing {
 }
 
 export interface SatelliteOptions extends DaemonOptions {
-  /** Of the stack `CorosyncSatellite`. */
+  /** A node of the stack `CorosyncSatellite` or `CorosyncRemote`. */
   readonly node: Node
   /** The machine at the other end. */
   readonly parent: Receiver
-  /** It has this satellite. */
+  /** It must include this satellite. */
   readonly listing: SatelliteListing
-  /** For `reload`. Rejects with what is wrong. */
+  /** Reads the configuration again for `reload`. Rejects if it is invalid. */
   readonly reread?: () => Promise<SatelliteListing>
   /** Whether to serve corosync's client libraries. */
   readonly corosyncIpc?: boolean
@@ -84,12 +84,12 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
       leaveService(host, follower),
       ...clientServices(daemon, host, follower, configured),
     ])
-    // Behind the others, so that its resources stop before the satellite leaves.
+    // This service comes after the others, so that the resources stop before the satellite leaves.
     if (runsResources(node))
       host.serve([(await import('../resources/remote/service.ts')).remoteService(daemon, host, options)])
     if (options.corosyncIpc)
       await (await import('../ipc/service.ts')).serveCorosyncIpc({ daemon, host, satellite: configured })
-    // Last of all: a host that has not started yet would drop a parent's `Hello`, and the parent would wait for ever.
+    // The server opens last: a host that has not started yet would drop a parent's `Hello`, and the parent would wait for ever.
     server = await openSatelliteServer({
       ...{ self: node.self, address: conf.address, port: conf.port, counters: count },
       key: () => configured.listing().key,
@@ -126,7 +126,7 @@ function enquiryWarning(log: Log): (bytes: Uint8Array) => void {
   }
 }
 
-/** The parents learn of an orderly stop, and need not try to reach this satellite. The machine limits the wait. */
+/** Announces a clean shutdown to the parents, so that they do not try to reach this satellite. The machine limits the wait. */
 function leaveService(host: ServedHost, follower: Follower): Service {
   let left: (() => void) | undefined
   return {
@@ -201,5 +201,5 @@ function configuration({ listing: first, reread, log }: SatelliteOptions, conf: 
   }
 }
 
-/** What process groups of a satellite are configured with: less may be under way than on a node of the ring. */
+/** The configuration of process groups on a satellite, which allows fewer bytes in flight than a ring node does. */
 export const satelliteConfig = { Cpg: { enabled: true, underWay: 2 ** 18 } }

@@ -8,12 +8,12 @@ import type { MessageCodec } from './codec.ts'
 import { type Breakage, Link } from './link.ts'
 import { meetParent } from './meeting.ts'
 
-/** Unauthenticated connections at once. The oldest makes room for a new one, so that they cannot lock a parent out. */
+/** The limit on unauthenticated connections. Beyond it the oldest is closed, so that they cannot lock a parent out. */
 export const mostStrangers = 128
 /** A satellite sends libcpg's largest message, of 16 MiB, in one step. */
 const backlog = 24 * 2 ** 20
 
-/** Where a satellite listens for whoever wants to be its parent. */
+/** The TCP server on which a satellite accepts connections from parents. */
 export interface SatelliteServer {
   readonly port: number
   readonly send: (to: NodeId, message: Named) => void
@@ -24,22 +24,21 @@ export interface SatelliteServerOptions {
   readonly self: NodeId
   readonly address: string
   readonly port: number
-  /** The one in force. */
+  /** Returns the current key, which a reload can change. */
   readonly key: () => Authkey
   readonly codecs: { readonly out: MessageCodec; readonly into: MessageCodec }
   readonly deliver: (from: NodeId, message: Named) => void
-  /** An authentic frame is no message that this satellite takes. */
+  /** Called with an authentic frame that is not a message of this satellite's machines. */
   readonly unknown?: (bytes: Uint8Array) => void
   readonly lost: (parent: NodeId, why: Breakage) => void
   readonly counters: Counters
 }
 
-/** Resolves when it listens; rejects with the system's reason when the address cannot be had. */
+/** Resolves once the server listens. Rejects with the system's error if the address cannot be bound. */
 export async function openSatelliteServer(options: SatelliteServerOptions): Promise<SatelliteServer> {
   const { self, address, port, key, codecs, deliver, lost, counters } = options
   /** The latest connection of each parent. */
   const links = new Map<NodeId, Link>()
-  /** Who has not proved anything yet. */
   const strangers = new Set<Socket>()
 
   async function meet(socket: Socket): Promise<void> {

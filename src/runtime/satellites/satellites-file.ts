@@ -11,22 +11,22 @@ export type { SatelliteConf }
 /** The satellites of a cluster, from a corosync.conf or from a file of their own. */
 export interface SatellitesFile {
   readonly file: string
-  /** The file of the key that both sides prove to have. */
+  /** The path of the key that both sides authenticate with. */
   readonly key: string
   readonly satellites: ReadonlyMap<NodeId, SatelliteConf>
-  /** The nodelist beside them; empty in a file of their own. */
+  /** The ids in the nodelist of the same corosync.conf; empty for a separate satellites file. */
   readonly ring: readonly NodeId[]
-  /** The ring nodes that take a limited number. */
+  /** The maximum number of satellites, for each ring node that has a limit. */
   readonly capacities: ReadonlyMap<NodeId, number>
 }
 
-/** `FILE:LINE:COLUMN: what is wrong`, one for each mistake. */
+/** One `FILE:LINE:COLUMN: message` for each error. */
 export type Mistakes = { readonly wrong: readonly string[] }
 
 const largest = 2 ** 20
 const highestId = 0xffff_ffff
 
-/** Those of the section `satellites`; none without it. */
+/** The satellites in the section `satellites` of a corosync.conf; none if it has no such section. */
 export function satellitesIn({ file, totem, nodes: ring, satellites }: CorosyncConf): SatellitesFile {
   const { keyfile = totem.keyfile, nodes = [], capacities = new Map() } = satellites ?? {}
   return {
@@ -38,7 +38,7 @@ export function satellitesIn({ file, totem, nodes: ring, satellites }: CorosyncC
   }
 }
 
-/** A satellites file has no sections. One that cannot be read counts as such a file, whose reader reports that. */
+/** Only a corosync.conf has sections. An unreadable file counts as a satellites file, whose reader reports the error. */
 export function isCorosyncConf(file: string): boolean {
   try {
     return statSync(file).size <= 4 * largest && /^[ \t]*\w+[ \t:]*\{/m.test(readFileSync(file, 'latin1'))
@@ -131,13 +131,13 @@ function placeOf(text: string): { readonly address: string; readonly port: numbe
   return { address: canonicalAddress(six ?? four ?? ''), port }
 }
 
-/** Up to a `#`, with their places. */
+/** Splits a line into words with their columns, ignoring a `#` comment. */
 function wordsOf(line: string): Word[] {
   const said = line.replace(/#.*/, '')
   return [...said.matchAll(/\S+/g)].map(found => ({ text: found[0], column: found.index + 1 }))
 }
 
-/** A satellite is no node of the ring, and its parents are. */
+/** Returns an error for each satellite that has the id of a ring node, or a parent that is not a ring node. */
 export function againstRing(
   { file, satellites }: SatellitesFile,
   nodes: readonly NodeId[],

@@ -6,7 +6,7 @@ import type { Log } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
 
-/** The operator's commands. Each is answered when the ring has delivered it, with the satellites that are on their way. */
+/** Handles the commands move, drain and rebalance. Each is answered, with the satellites that move, once the ring has delivered it. */
 export function steeringService(hear: Host['hear'], log: Log, nameOf: (id: NodeId) => string | undefined): Service {
   const open = new Map<number, (answered: SatellitesSteered) => void>()
   let requests = 0

@@ -7,7 +7,7 @@ import type { Cib, Grant } from './cib.ts'
 import { viewOf } from './view.ts'
 
 export interface CibCallOptions {
-  /** Asked at each call: a node's state folder may be created after the member starts. */
+  /** Called each time, since a node's state folder may be created after the member starts. */
   readonly cib: () => Cib
   readonly clock: Clock
   readonly log: (text: string) => void

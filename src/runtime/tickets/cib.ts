@@ -1,7 +1,7 @@
 import type { Partition } from '../../../gen/ticket/candidacy.ts'
 import type { Shutdown, WriteOutcome } from '../../../gen/ticket/cib-writer.ts'
 
-/** What a site writes to its CIB about one ticket. */
+/** The state of one ticket that a site writes to its CIB. */
 export interface Grant {
   /** In standby the resources stop without the loss policy, and the lease still runs. */
   readonly state: 'granted' | 'standby' | 'revoked'
@@ -14,12 +14,12 @@ export interface Grant {
   readonly awaited: boolean
 }
 
-/** What a site's cluster says of itself. */
+/** The status that a site's cluster reports. */
 export interface Survey {
   readonly partition: Partition
-  /** The granted tickets, with the milliseconds left of each lease if it tells them. */
+  /** The granted tickets, each with the milliseconds left of its lease if the cluster reports them. */
   readonly grants: Readonly<Record<string, number | null>>
-  /** Those that `store` has set. */
+  /** The cluster properties that `store` has set. */
   readonly properties: Readonly<Record<string, string>>
 }
 
@@ -32,7 +32,7 @@ export interface Cib {
   readonly attributes?: (ticket: string) => Promise<readonly (readonly [string, string])[]>
   readonly setAttribute?: (ticket: string, name: string, value: string | undefined) => Promise<void>
   readonly survey?: () => Promise<Survey>
-  /** What the node recorded about this ticket when it shut down, unless it has started since. */
+  /** Reads the node's shutdown record for this ticket, unless the node has started again since. */
   readonly shutdown?: (ticket: string) => Shutdown | null
   /** Sets a cluster property. */
   readonly store?: (name: string, value: string) => Promise<unknown>

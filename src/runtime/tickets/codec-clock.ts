@@ -1,7 +1,7 @@
 import { recent } from '../../../gen/ticket.ts'
 import type { Clock } from '../host/clock.ts'
 
-/** The time in authenticated datagrams. */
+/** The source of the timestamps in authenticated datagrams. */
 export interface StampClock {
   /** Milliseconds since 1970, for a datagram that is sent now. */
   readonly time: () => number
@@ -28,7 +28,7 @@ export function stampClock({ wall, now }: Pick<Clock, 'wall' | 'now'>, maxtimesk
         sendsEarlier = true
         return true
       }
-      // A time that nobody uses any more would only let old datagrams be replayed.
+      // A time base that no member uses any more is discarded, since it would only allow replays.
       sendsEarlier = !earlier || fitsEarlier || at - earlier.usedAt > maxtimeskew * 1000
       if (sendsEarlier) earlier = { offset: system - at, usedAt: at }
       return true

@@ -10,11 +10,11 @@ export interface TicketCodecOptions {
   readonly tickets: ReadonlySet<string>
   readonly fractions: boolean
   readonly key?: Uint8Array
-  /** Seconds that a datagram may be old, or early. */
+  /** The largest accepted difference between a timestamp and the local time, in seconds. */
   readonly maxtimeskew: number
   /** Milliseconds since 1970. */
   readonly now: () => number
-  /** The monotonic clock, with which timestamps survive a step of the other. */
+  /** The monotonic clock, with which timestamps survive a step of the system clock. */
   readonly steady?: () => number
 }
 
@@ -25,7 +25,7 @@ export function ofTicket(ticket: string, of: Named): OfTicket {
   return rec({ kind: 'OfTicket', ticket, of }) as OfTicket
 }
 
-/** Messages between members as boothd 1.0 sends them. A stranger's datagram, or an old one, comes to a reason and no more. */
+/** The wire format of boothd 1.0 between members. Unauthenticated and stale datagrams are refused with a reason. */
 export function ticketCodec(options: TicketCodecOptions): Codec {
   const { members, tickets, fractions, key, maxtimeskew, now, steady = now } = options
   const clock = stampClock({ wall: now, now: steady }, maxtimeskew)

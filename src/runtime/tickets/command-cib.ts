@@ -3,16 +3,15 @@ import { rec } from '../../core/value.ts'
 import { limits, readXml } from '../../formats/cib/xml.ts'
 import type { Cib, Grant } from './cib.ts'
 
-/** A command that hangs is as bad as one that fails. */
 const timeoutMs = 20_000
-/** What crm_ticket exits with for an unknown ticket, in Pacemaker 1 and 2. */
+/** The exit codes of crm_ticket for an unknown ticket, in Pacemaker 1 and 2. */
 const noSuchTicket: readonly unknown[] = [6, 105]
 
-/** Tells the standby of a handover from one that an operator has set, which stays. */
+/** This attribute distinguishes the standby of a handover from an operator's standby, which must not be cleared. */
 export const marker = 'muster-handover'
 const reserved = ['id', 'granted', 'standby', 'last-granted', 'owner', 'expires', 'term', 'booth-cfg-name', marker]
 
-/** Any command that takes the arguments which boothd gives to `crm_ticket`. `name` is that of the booth configuration. */
+/** A CIB behind any command that accepts the arguments which boothd gives to `crm_ticket`. `name` names the booth configuration. */
 export function commandCib(command: string, name: string): Cib {
   return {
     read: async ticket => {

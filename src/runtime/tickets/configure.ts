@@ -10,7 +10,7 @@ export interface Mode {
   readonly keeps: Keeping
   /** The member has a cluster to write to. */
   readonly reports: boolean
-  /** That cluster tells its membership. */
+  /** That cluster reports its membership. */
   readonly watches: boolean
   readonly floating: boolean
 }
@@ -25,10 +25,10 @@ export const memberMachines: readonly string[] = [
   'SiteSurvey',
 ]
 
-/** Milliseconds between two looks at the site's cluster. */
+/** The interval between surveys of the site's cluster. */
 export const surveyMs = 2000
 
-/** One ticket as its machines want it: renaming and no more. */
+/** Configures the machines of one ticket from booth.conf. */
 export function ticketNode(
   machineOf: (name: string) => AnyMachine,
   { members }: BoothConf,

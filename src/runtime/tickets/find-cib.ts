@@ -7,11 +7,11 @@ import { nodeCib } from './node-cib.ts'
 import { type PacemakerOptions, pacemakerCib } from './pacemaker-cib.ts'
 
 export interface FindOptions extends PacemakerOptions {
-  /** The control socket of the Muster node that this command stands for, if it does. */
+  /** Returns the control socket of a Muster node if the command is Muster's own `crm_ticket`. */
   readonly nodeBehind?: (command: string) => string | undefined
 }
 
-/** What `--cib` names at the time of each call: a command, or else the state folder of a node, which need not exist yet. */
+/** Resolves `--cib` at each call: it names a command, or else the state folder of a node, which need not exist yet. */
 export function findCib(target: string, options: FindOptions): () => Cib {
   const node = nodeCib(target, realSystem)
   let pacemaker: Cib | undefined
@@ -29,7 +29,7 @@ export function findCib(target: string, options: FindOptions): () => Cib {
   }
 }
 
-/** In `PATH`. */
+/** Searches `PATH`. */
 export function findCommand(name: string): string | undefined {
   return (process.env.PATH ?? '')
     .split(path.delimiter)

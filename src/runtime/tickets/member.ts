@@ -1,3 +1,8 @@
+/*
+ * A booth member (site or arbitrator). Each ticket has its own host, which runs the machines of `spec/ticket/members.mu`. `network.ts`
+ * carries their messages, and `ticket.ts` connects them to operators and to the site's cluster (`cib.ts`). `clients` serves booth's TCP
+ * clients, and `replication` copies resource definitions between sites.
+ */
 import path from 'node:path'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
@@ -18,10 +23,10 @@ export interface MemberOptions
     Omit<TicketCodecOptions, 'now' | 'tickets'> {
   readonly self: NodeId
   readonly port: number
-  /** By ticket, its machines as a node of its own. */
+  /** The configured stack of machines for each ticket. */
   readonly nodes: ReadonlyMap<string, Node>
   readonly tls?: TlsSettings
-  /** Further services, made before the hosts start. */
+  /** Further services, which are created before the hosts start. */
   readonly services?: readonly ((member: Member) => readonly Service[] | Promise<readonly Service[]>)[]
 }
 
@@ -44,7 +49,6 @@ export interface MemberStatus {
   readonly counters: Readonly<Record<string, number>>
 }
 
-/** A site or an arbitrator: a host for each ticket, over one socket. */
 export function startMember(options: MemberOptions): Promise<Daemon> {
   const unanswered = (): string => 'this is a booth member: it only manages tickets'
   return startDaemon(options, unanswered, daemon => assemble(options, daemon))
@@ -97,7 +101,7 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
   log('started', `${nodes.size} ticket${nodes.size === 1 ? '' : 's'}, on ${addresses.get(self)}:${tls?.port ?? port}`)
 }
 
-/** Earlier releases stored none of these fields. */
+/** Adds the fields that earlier releases did not store. Returns an error text if the ticket's mode has changed. */
 function upgraded(stored: Stored, { stack }: Node): Stored | string {
   const manual = stack.machines[0]?.name === 'ManualTicket'
   if (manual !== 'ManualTicket' in stored)

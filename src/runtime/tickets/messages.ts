@@ -3,7 +3,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { type Datagram, noOne } from './wire.ts'
 
-/** What `spec/ticket.mu` says, with booth's commands. */
+/** Maps the messages of `spec/ticket.mu` to booth's command codes. */
 const commands = {
   ...{ AskStatus: 'Stat', MyIndex: 'MIdx', RequestVote: 'RVot', VoteFor: 'VtFr', Heartbeat: 'HrtB', Update: 'UpdE' },
   ...{ Revoke: 'Revk', Ack: 'Ack.', Rejected: 'RJC!', Forward: 'Fwd?', Forwarded: 'Fwd!' },
@@ -14,8 +14,8 @@ const refusals = { TermOutdated: 'TOdt', TermStillValid: 'TVld', YouOutdated: 'O
 const forwarded = { ToRevoke: 'Revk', ToRelease: 'Rels' } as const
 const progresses = { Accepted: 'More', Completed: 'Done', NotOwner: 'Redr', Unwanted: 'NoTk' } as const
 /**
- * Muster's own fields go where boothd does not look: this as the reason of an Ack; `drained`, `vacant` and `lastOwned` in the options. An offer,
- * which only members of a registry send, has its value in place of the validity, and `B003` or `F003` (fail-back) with its nodes as the result.
+ * Muster's extensions use fields that boothd ignores. `blank` is the reason of an Ack; `drained`, `vacant` and `lastOwned` are options.
+ * An offer (registry only) has its value in the validity field, and `B003` or `F003` (fail-back) with its node count as the result.
  */
 const blank = 'Blnk'
 /** The reason of a MyIndex that has `lastOwned` in place of the validity. Earlier releases ignore that, since it names no leader. */
@@ -29,7 +29,7 @@ function keyOf<T extends string>(table: Readonly<Record<T, string>>, value: stri
   return (Object.keys(table) as T[]).find(one => table[one] === value)
 }
 
-/** Of one member. `fractions`: times go in milliseconds, else in whole seconds, as in every booth.conf of the members. */
+/** Converts a message to booth's fields. With `fractions`, times are in milliseconds, else in seconds; all members must agree on that. */
 export function toDatagram(message: Named, self: NodeId, ticket: string, fractions: boolean): Datagram {
   const said = message as Fields
   const kind = message.kind as keyof typeof commands
@@ -64,7 +64,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
   }
 }
 
-/** Members are named by their ids; a leader that is none of them is refused. */
+/** Converts booth's fields to a message of the spec. Refuses a leader that is not a member. */
 export function fromDatagram(
   { from, cmd, request, options, reason, result, leader: id, term, validFor: valid }: Datagram,
   members: ReadonlySet<NodeId>,

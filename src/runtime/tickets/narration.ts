@@ -11,11 +11,11 @@ import { viewOf } from './view.ts'
 export interface Narration {
   readonly observe: (step: NodeStep) => void
   readonly write: (state: Grant['state'], term: number) => void
-  /** With why the handler failed, if it did. */
+  /** Records the end of the handler, with the cause if it failed. */
   readonly handled: (failure: string | undefined) => void
   readonly severalOwners: (owners: readonly NodeId[]) => void
   readonly obstacleText: (obstacle: Obstacle) => string
-  /** What keeps this site out of elections. */
+  /** Why this site does not stand in elections, or `null` if it does. */
   readonly obstacle: () => string | null
 }
 
@@ -50,7 +50,7 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
     return candidacy.passed === false ? 'to release it, since its handler failed' : 'to release it to another site'
   }
 
-  /** Says what a grant or a shutdown waits for. */
+  /** Logs what a grant or a shutdown is waiting for, whenever that changes. */
   function logWaiting(): void {
     const { unanswered, leaving, writer } = viewOf(host)
     const sites = unanswered.map(nameOf).join(' and ')
@@ -90,7 +90,7 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
         revoked: `not granted here; owner: ${owner === undefined ? 'none' : nameOf(owner)}`,
       }
       const text = `${texts[state]}, term ${term}`
-      // Renewals would bury the events.
+      // A lease renewal repeats the same write, and would flood the log.
       if (text !== written) log('ticket', text)
       written = text
     },

@@ -12,7 +12,7 @@ import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
 import { causeOf, claimedSender, faultOf } from './wire.ts'
 
 export interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port' | 'addresses' | 'codec' | 'deliver'> {
-  /** Without it, booth's UDP. */
+  /** Without it, members use booth's UDP transport. */
   readonly tls?: TlsSettings
 }
 
@@ -25,26 +25,25 @@ export interface ConfigurationChannel {
   readonly connected: (member: NodeId) => boolean
 }
 
-/** Messages to and from one member. One that is dropped counts for the member that it claims to be from. */
+/** Counts the messages to and from one member. A dropped message counts for the member that it claims to be from. */
 export interface PeerTraffic {
   sent: number
   received: number
   malformed: number
   unauthenticated: number
   invalid: number
-  /** Of the last valid message, in milliseconds since 1970. */
+  /** The time of the last valid message, in milliseconds since 1970. */
   lastReceived: number
 }
 
 export interface Network {
   readonly transport: Transport
-  /** By member. */
   readonly traffic: ReadonlyMap<NodeId, Readonly<PeerTraffic>>
-  /** Only over TLS, since a CIB has passwords. */
+  /** Available only over TLS, since a CIB contains passwords. */
   readonly configuration?: ConfigurationChannel
 }
 
-/** Connects a member to the others, and logs why it drops what it drops. */
+/** Connects a member to the others, and logs the reasons for dropped messages. */
 export async function openNetwork(daemon: Assembly, options: NetworkOptions): Promise<Network> {
   const none = { sent: 0, received: 0, malformed: 0, unauthenticated: 0, invalid: 0, lastReceived: 0 }
   const traffic = new Map([...options.addresses.keys()].map(id => [id, { ...none }]))
@@ -125,7 +124,7 @@ function counting({ codec, addresses }: NetworkOptions, traffic: Map<NodeId, Pee
 
 const stepMs = 5000
 
-/** A step explains refused certificates and timestamps, and odd expiry times in listings. */
+/** Logs steps of the system clock, which explain refused certificates and timestamps, and odd expiry times in listings. */
 function clockSteps({ log, system: { clock } }: Assembly): Service {
   let offset = clock.wall() - clock.now()
   return {

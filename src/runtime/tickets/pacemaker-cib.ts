@@ -8,14 +8,14 @@ import type { Cib, Grant } from './cib.ts'
 import { attributesOf, commandCib, marker, outputOf, queryTicket } from './command-cib.ts'
 
 export interface PacemakerOptions {
-  /** Of the booth configuration. */
+  /** The name of the booth configuration. */
   readonly name: string
   /** Whether a grant is revoked at the end of its lease even if the member is dead. */
   readonly expiring: boolean
   readonly clock: Clock
 }
 
-/** Pacemaker ignores `expires`. This outlives the member, and revokes the ticket unless the CIB has another lease by then. */
+/** Pacemaker ignores `expires`. This script outlives the member, and revokes the ticket unless the CIB has another lease by then. */
 const expiry = `sleep "$3"
 for attempt in $(seq 600); do
   if now=$("$1" -t "$2" -G expires -d none); then
@@ -82,7 +82,7 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
   }
 }
 
-/** What has to change in a `ticket_state`. */
+/** The flags of `crm_ticket` that change the `ticket_state` from `before` to the state of the grant. */
 function flagsOf({ state }: Grant, before: Readonly<Record<string, string>>): string[] {
   if (state === 'standby') return before.standby === 'true' ? [] : ['--standby', '-S', marker, '-vtrue']
   const granted = state === 'granted'

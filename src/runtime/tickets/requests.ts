@@ -5,11 +5,11 @@ import type { Answer, Ticket } from './ticket.ts'
 export interface RequestOptions {
   readonly isSite: boolean
   readonly registry: boolean
-  /** Asks an owner that does not know forwarded commands, as booth's client would. */
+  /** Revokes at an owner that does not support forwarded commands, as booth's client would. */
   readonly revokeAt?: ((address: string, ticket: string) => Promise<Answer>) | undefined
 }
 
-/** Answers the verbs of `groups/ticket-verbs.ts`. */
+/** Handles the `ticket-*` requests of the control protocol. */
 export function ticketRequests(tickets: ReadonlyMap<string, Ticket>, options: RequestOptions): Handlers {
   const { isSite, registry, revokeAt } = options
 

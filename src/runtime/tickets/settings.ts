@@ -1,6 +1,6 @@
 import type { TicketView } from './view.ts'
 
-/** What a floating member leaves in its cluster for its successor, as one cluster property for each ticket. */
+/** The state that a floating member stores in its cluster for its successor, as one cluster property for each ticket. */
 export interface Settings {
   readonly bid?: { readonly value: number; readonly failback: boolean }
   readonly attributes?: readonly (readonly [string, string])[]
@@ -10,13 +10,13 @@ export interface Settings {
   readonly inUse?: true
   /** With `inUse`, the latest term that had an owner. */
   readonly lastOwned?: number
-  /** Of a manual ticket, which a restart of the cluster must not end. */
+  /** Set for a manual ticket, whose grant must survive a restart of the cluster. */
   readonly granted?: true
 }
 
 export const largestBid: number = 2 ** 31 - 1
 
-/** A ticket's name has no dot, and an XML id no slash. */
+/** An XML id cannot contain a slash. A ticket's name cannot contain a dot, so the replacement is unambiguous. */
 export function propertyOf(ticket: string): string {
   return `ticket-${ticket.replaceAll('/', '.')}`
 }
@@ -36,7 +36,7 @@ export function printSettings(view: TicketView): string {
   return JSON.stringify(settings)
 }
 
-/** Throws if the text is not what `printSettings` makes: guessing could grant a ticket that a bid or an attribute forbids. */
+/** Throws unless the text has the format of `printSettings`: guessing could grant a ticket that a bid or an attribute forbids. */
 export function readSettings(text = '{}'): Settings {
   const read: unknown = JSON.parse(text)
   if (typeof read !== 'object' || read === null || Array.isArray(read)) throw new Error('expected a JSON object')

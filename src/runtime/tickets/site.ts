@@ -10,7 +10,7 @@ import { viewOf } from './view.ts'
 /** A member's view of its own cluster. */
 export interface Site {
   readonly attach: (ticket: string, host: ServedHost) => void
-  /** Looks at the cluster now, and stores there what a floating member has changed. Resolves with why that failed, if it did. */
+  /** Surveys the cluster now, and stores a floating member's changed settings there. Resolves with the cause if that fails. */
   readonly refresh: () => Promise<string | undefined>
 }
 

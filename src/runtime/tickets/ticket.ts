@@ -17,7 +17,7 @@ export interface TicketOptions {
   /** The member is a resource of that cluster. */
   readonly floating?: boolean
   readonly handler?: RunHandler
-  /** How long an operator waits for the end of an election. */
+  /** How many milliseconds a grant request waits for the end of an election. */
   readonly patience: number
 }
 
@@ -28,7 +28,7 @@ export interface HandlerCall {
   readonly signal: AbortSignal
 }
 
-/** Runs a ticket's `before-acquire-handler`. Resolves with why it failed, if it did. */
+/** Runs a ticket's `before-acquire-handler`. Resolves with the cause if it fails. */
 export type RunHandler = (call: HandlerCall) => Promise<string | undefined>
 
 export type Bid = { readonly value: number; readonly failback: boolean }
@@ -45,9 +45,9 @@ export type TicketStatus = {
   readonly revoked: boolean
   /** The end of the owner's lease as this member knows it, in milliseconds since 1970. */
   readonly expires: number | null
-  /** Until when a grant waits for a site that does not answer, likewise. */
+  /** Until when a grant waits for a site that does not answer, in milliseconds since 1970. */
   readonly pendingUntil: number | null
-  /** It is granted here, and the CIB has that, or there is no CIB. */
+  /** The ticket is granted here, and the grant is in the CIB or there is no CIB. */
   readonly committed: boolean
   /** Further sites that have a manual ticket. */
   readonly otherOwners: readonly string[]
@@ -78,7 +78,7 @@ export interface Ticket {
 
 /** After this long a revoke answers `Revoking`, and continues. */
 const revokeMs = 60_000
-/** They have to fit into a cluster property. */
+/** The attributes have to fit into a cluster property. */
 export const mostAttributes = 128
 const obstacles = ['NoBid', 'NoQuorum', 'HandlerFailed', 'PrerequisiteFailed']
 
@@ -98,7 +98,7 @@ export function serveTicket(
   let exit: (() => void) | undefined
   let running: AbortController | undefined
   let mayExit = false
-  // A host takes no signal before its first step, which waits for the member's other services.
+  // A host accepts no signal before its first step, which waits for the member's other services.
   let begin = (): void => undefined
   const ready = new Promise<void>(resolve => (begin = resolve))
 
@@ -159,7 +159,7 @@ export function serveTicket(
       if (!view().candidacy.attributes.has(name)) host.hear(rec({ kind: 'SetAttribute', name, value }))
   }
 
-  /** The first of the `final` results, or `interim` after `ms`. Other results answer other operators. */
+  /** Sends an operator's command. Resolves with the first `final` result, or with `interim` after `ms`; other results are ignored. */
   function operate(signal: Named, final: readonly string[], interim: string, ms: number): Promise<Answer> {
     return new Promise(resolve => {
       const take = (given?: Answer): void => {
@@ -185,7 +185,7 @@ export function serveTicket(
     return options.floating && cause !== undefined ? { result: 'NotStored', cause } : { result: 'Success' }
   }
 
-  /** A successor would otherwise go by the command before this one. */
+  /** A floating member stores the outcome first. Otherwise its successor would act on the previous command. */
   const whenStored = (given: Answer): Answer | Promise<Answer> =>
     given.result === 'Success' && options.floating ? stored() : given
 
@@ -225,7 +225,7 @@ export function serveTicket(
       const final = ['Revoked', 'Idle', 'Redirect', 'NoQuorum']
       const given = await operate(rec({ kind: 'RevokeTicket' }), final, 'Revoking', revokeMs)
       if (given.result !== 'Revoked') return given
-      // A majority knows of any other revoke.
+      // The revoke of an automatic ticket need not be stored first, since a majority of members knows of it.
       return view().manual ? whenStored({ result: 'Success' }) : { result: 'Success' }
     },
     release: () =>

@@ -6,17 +6,17 @@ import type { TicketState } from '../../../gen/ticket.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Host } from '../host/host.ts'
 
-/** What a member knows of a ticket, whether that is automatic or manual. */
+/** A member's state for one ticket, in the same form for automatic and manual tickets. */
 export interface TicketView {
   readonly manual: boolean
-  /** Several only of a manual ticket; this site first. */
+  /** Only a manual ticket can have several owners. This site comes first. */
   readonly owners: readonly NodeId[]
   readonly term: number
   readonly granted: boolean
   readonly phase: string
-  /** Resources that depend on it may be active here. */
+  /** Resources that depend on the ticket may be active here. */
   readonly active: boolean
-  /** It has lost its owner, and an election is due. */
+  /** The ticket has lost its owner, and an election is due. */
   readonly vacant: boolean
   readonly revoked: boolean
   readonly revoking: boolean
@@ -31,7 +31,7 @@ export interface TicketView {
   readonly survey: SiteSurveyState
 }
 
-/** In the order of the stacks in `spec/ticket/members.mu`. */
+/** The states of the machines, in the order of the stacks in `spec/ticket/members.mu`. */
 type MemberState = readonly [unknown, CandidacyState, unknown, TicketWriterState, SiteSurveyState]
 
 export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketView {

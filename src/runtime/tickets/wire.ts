@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
 
-/** What every message of booth 1.0 begins with; `cmd`, `request`, `reason` and `result` are four characters, or none. */
+/** The header of every booth 1.0 message. `cmd`, `request`, `reason` and `result` are four-character codes, or empty. */
 export interface Header {
   readonly from: number
   readonly cmd: string
@@ -16,7 +16,7 @@ export interface Datagram extends Header {
   /** A member's id, or `noOne`. */
   readonly leader: number
   readonly term: number
-  /** In seconds or milliseconds: only the configuration tells. */
+  /** In seconds or milliseconds, depending on the configuration. */
   readonly validFor: number
 }
 
@@ -33,7 +33,7 @@ export interface Key {
 type Refused = { readonly refused: string }
 
 export const noOne = 0xffff_ffff
-/** Bytes. */
+/** In bytes. */
 export const sizes = { header: 48, ticket: 76, name: 64, mac: 28 } as const
 const [magic, version, sha1] = [0x5f1b_a08c, 0x0001_0003, 2]
 
@@ -53,7 +53,7 @@ export function faultOf(refused: string): 'malformed' | 'unauthenticated' | 'inv
   return faults[refused]?.[0] ?? 'invalid'
 }
 
-/** For the log. */
+/** Converts the reason for dropping a message to a text for the log. */
 export function causeOf(refused: string): string {
   return faults[refused]?.[1] ?? refused
 }
@@ -81,7 +81,7 @@ export function encodeMessage(header: Header, body: Uint8Array, key?: Key, trail
   return bytes
 }
 
-/** A message whose body has this size. With a key, nothing is read from one that is not authentic. */
+/** Decodes a message whose body has `size` bytes. With a key, no field is returned unless the MAC is valid. */
 export function decodeMessage(
   given: Uint8Array,
   size: number,
@@ -114,7 +114,7 @@ export function encodeDatagram(message: Datagram, key?: Key): Buffer {
   return encodeMessage(message, body, key)
 }
 
-/** Whatever the bytes are, a message or a reason comes out. */
+/** Never throws: any input gives a message or a reason for refusing it. */
 export function decodeDatagram(
   given: Uint8Array,
   key?: Uint8Array,
@@ -134,7 +134,7 @@ export function terminated(body: Buffer, at: number, size: number): Buffer | und
   return end < 0 || end >= at + size ? undefined : body.subarray(at, end)
 }
 
-/** Unverified; 0 if there is no header. */
+/** Reads the sender's id without authenticating it. Returns 0 if there is no header. */
 export function claimedSender(bytes: Uint8Array): number {
   return bytes.length < sizes.header ? 0 : new DataView(bytes.buffer, bytes.byteOffset).getUint32(20)
 }

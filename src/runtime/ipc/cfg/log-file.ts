@@ -5,8 +5,8 @@ import type { Log } from '../../daemon/daemon.ts'
 const stderr = 2
 
 /**
- * A node logs to stderr. Where that is a file, the result opens its path again, which logrotate may have renamed meanwhile,
- * and resolves with whether that worked. A pipe or the journal needs nothing.
+ * Returns a function that reopens the log after logrotate has renamed it, and resolves with whether that succeeded. A node logs to
+ * stderr, so this is needed only if stderr is a regular file.
  */
 export function logFile(log: Log): () => Promise<boolean> {
   const path = fstatSync(stderr).isFile() ? readlinkSync(`/proc/self/fd/${stderr}`) : undefined

@@ -27,14 +27,14 @@ const results: Readonly<Record<CfgResult, CsError>> = {
   NothingProposed: 'Access',
 }
 
-/** By their flags. */
+/** Indexed by the flags of corosync_cfg_try_shutdown(3). */
 const modes: readonly ShutdownMode[] = ['Vetoable', 'Regardless', 'Immediate']
-/** In milliseconds: corosync's default, and the most that a timer of Node takes. */
+/** In milliseconds: corosync's default, and the longest delay of a Node timer. */
 const [defaultTimeout, longestTimeout] = [5_000, 0x7fff_ffff]
 
 interface Client {
   readonly connection: Connection
-  /** A connection has one request open at a time. */
+  /** A connection has at most one outstanding request. */
   respond?: (response: Buffer) => void
 }
 
@@ -53,7 +53,7 @@ export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Libr
     const ask = (call: CfgCall, kind: string, fields?: object): Promise<Buffer> =>
       new Promise(resolve => {
         own.respond = resolve
-        // A satellite kills no member of the ring.
+        // A satellite cannot kill a member of the ring.
         if ((!ring && call === 'KillCall') || !tell(kind, fields)) resolve(message(calls[call], 'NotSupported'))
       })
     const tracking =
@@ -106,7 +106,7 @@ function timeoutOf(value: Value | undefined): number {
   return value?.type === 'u32' ? Math.min(Number(integerOf(value)), longestTimeout) : defaultTimeout
 }
 
-/** A cs_name_t. On the ring it needs room for its NUL. */
+/** Reads a cs_name_t. The text is truncated so that its NUL fits into the message on the ring. */
 function reasonOf(request: Request): string {
   const length = request.u16(24)
   if (length > 256) throw new MalformedRequest(`a reason of ${length} bytes does not fit into 256`)

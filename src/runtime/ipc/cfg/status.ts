@@ -24,7 +24,7 @@ export interface RingView {
 
 const responses = { ringStatus: 0, addresses: 11, nodeStatus: 16 } as const
 const [inet, inet6] = [2, 10]
-/** Of libknet's link from a node to itself. */
+/** The MTU of libknet's link from a node to itself. */
 const loopbackMtu = 65_535
 /** Over udpu corosync also subtracts two headers of a multicast, which recovery nests. */
 const totemHeaders = 62
@@ -85,7 +85,7 @@ export function nodeAddresses({ links }: RingView, node: NodeId): Buffer {
   return message(responses.addresses, 'Ok', 32 + 16 * addresses.length, fields)
 }
 
-/** The older call: for each link a name, and a character for each node. */
+/** Answers corosync_cfg_ring_status_get, the older call: each link has a name, and a status character for each node. */
 export function ringStatus({ self, knet, links }: RingView): Buffer {
   const [most, nameSize, statusSize] = [16, 128, 512]
   const [names, statuses] = [32, 32 + most * nameSize]

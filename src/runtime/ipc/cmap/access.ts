@@ -15,8 +15,8 @@ export function admits(store: Pick<Store, 'get'>, uid: number, gid: number): boo
 }
 
 /**
- * `uidgid.config.*`, from the `uidgid` sections of a corosync.conf and of the files in `uidgid.d` beside it. An entry or file that is
- * wrong admits nobody, and is reported.
+ * Reads `uidgid.config.*` from the `uidgid` sections of a corosync.conf and of the files in `uidgid.d` beside it. An invalid entry or
+ * file admits nobody, and is reported.
  */
 export function accessKeys(file: string, root: ConfSection, warn: (text: string) => void): Entries {
   const keys = new Map<string, Value>()
@@ -59,7 +59,7 @@ function readDropIn(file: string): ConfSection {
   return root
 }
 
-/** Through the name service, which /etc/passwd is only a part of. The ring waits meanwhile, so a dead directory gets little time. */
+/** Resolves a name through NSS, not just /etc/passwd. The call blocks the ring, so it has a short timeout. */
 function idOf(kind: 'uid' | 'gid', name: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name) < 2 ** 32 ? Number(name) : undefined
   const database = kind === 'uid' ? 'passwd' : 'group'

@@ -6,14 +6,14 @@ import { type Kind, wholeNumber } from '../../../formats/value-kinds.ts'
 import * as words from '../../../formats/vocabulary.ts'
 import { type Entries, type IntegerType, integer, isKeyName, str, textOf, u32, type Value } from './values.ts'
 
-/** The sections of a file that has been accepted already. */
+/** Parses a file that has already been validated. */
 export function sectionsOf(text: string): ConfSection {
   return parseConf(text, report(''))
 }
 
 /**
- * The keys that corosync makes of a corosync.conf, with the types that it gives them (cmap_keys(7)). `uidgid` is left to `access.ts`,
- * and `totem.key` is left out: a client has no use for the cluster's secret.
+ * The keys that corosync derives from a corosync.conf, with their types (cmap_keys(7)). `access.ts` handles `uidgid`. `totem.key` is
+ * omitted, so that clients cannot read the cluster's secret.
  */
 export function fileKeys(root: ConfSection): Map<string, Value> {
   const keys = new Map<string, Value>()
@@ -31,7 +31,7 @@ export function fileKeys(root: ConfSection): Map<string, Value> {
     }
   }
 
-  /** What corosync does not know of a link stays without the link's number. */
+  /** As in corosync, an unknown option of a link is stored without the link's number. */
   function link(section: ConfSection): void {
     const prefix = `totem.interface.${wholeNumber(last(section, 'linknumber') ?? '') ?? 0}.`
     for (const { name, value } of section.keys) {
@@ -80,7 +80,7 @@ const vocabularies: readonly (readonly [section: RegExp, words: words.Vocabulary
   [/^resources\.(system|process)(\.\w+)?$/, words.watchedWords],
 ]
 
-/** What corosync does not know is a string. */
+/** As in corosync, an unknown key is a string. */
 export function typeOfKey(key: string): IntegerType | 'str' {
   const dot = key.lastIndexOf('.')
   const known = vocabularies.find(([section]) => section.test(key.slice(0, dot)))?.[1].keys ?? {}
@@ -92,7 +92,7 @@ export function typeOfKey(key: string): IntegerType | 'str' {
   return kind.least < 0 ? 'i32' : kind.most <= 0xff ? 'u8' : kind.most <= 0xffff ? 'u16' : 'u32'
 }
 
-/** What corosync adds to the keys of the file: the ids that it derives, and where the local node is. A satellite is nowhere. */
+/** The keys that corosync adds to those of the file: node ids, and the local node's position and addresses (not on a satellite). */
 export function derivedKeys(file: Entries, { nodes }: CorosyncConf, self: NodeId): Entries {
   const keys = new Map(nodes.map(({ id }, i) => [`nodelist.node.${i}.nodeid`, u32(id)]))
   const position = nodes.findIndex(({ id }) => id === self)

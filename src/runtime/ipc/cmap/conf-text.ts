@@ -1,20 +1,19 @@
 import type { ConfSection } from '../../../formats/conf-tree.ts'
 import { type Entries, textOf } from './values.ts'
 
-/** A section without the places that it had in a file. */
+/** A section of a corosync.conf, without source positions. */
 export interface Section {
   readonly name: ConfSection['name']
   readonly keys: readonly { readonly name: string; readonly value: string }[]
   readonly sections: readonly Section[]
 }
 
-/** The text of a corosync.conf with these sections. */
 export function printSections({ keys, sections }: Section): string {
   const lines = keys.map(({ name, value }) => `${name}: ${value}\n`)
   return [...lines, ...sections.map(inner => `${inner.name} {\n${printSections(inner)}}\n`)].join('')
 }
 
-/** With another value, or none, for a path like `quorum.device.votes`. */
+/** Sets the option at a path such as `quorum.device.votes`, or deletes it if `value` is undefined. */
 export function withOption(
   section: Section,
   [name = '', ...rest]: readonly string[],
@@ -30,8 +29,8 @@ export function withOption(
 }
 
 /**
- * With the nodes of `nodelist.node.*` in place of its own. Clients write one key at a time, so a node counts once it has all the keys
- * that `needed` names, and no longer when it loses one.
+ * Replaces the nodelist with the nodes of `nodelist.node.*`. Clients write one key at a time, so a node is listed only while it has all
+ * the keys in `needed`.
  */
 export function withNodes(root: Section, keys: Entries, needed: readonly string[]): Section {
   const positions = new Map<number, Section['keys']>()

@@ -15,13 +15,13 @@ export interface ConfigurationPorts extends Pick<Reloader, 'source' | 'apply'> {
   readonly log: (text: string) => void
 }
 
-/** The keys of the configuration in force: they follow reloads, and the node follows them. */
+/** Keeps the configuration keys and the running configuration in step: a reload updates the keys, and a write reconfigures the node. */
 export interface ConfigurationKeys extends ReloadWatcher {
   /** The key changes only if the node accepts the configuration that results. */
   readonly write: (key: string, value: Value | undefined) => CsError | Promise<CsError>
 }
 
-/** A reload deletes what the file no longer has under these, also what clients wrote there. */
+/** Under these prefixes, a reload deletes every key that the file does not have, including keys that clients wrote. */
 export const reloaded = [
   'logging.',
   'totem.',
@@ -32,7 +32,7 @@ export const reloaded = [
   'nozzle.',
   'runtime.config.',
 ]
-/** These keep their first values, as in corosync. */
+/** These keys keep their initial values, as in corosync. */
 const fixed =
   /^(totem\.(version|threads|ip_version|rrp_mode|netmtu|transport|cluster_name)$|quorum\.provider$|system\.)/
 
@@ -95,7 +95,7 @@ export function configurationKeys(store: Store, ports: ConfigurationPorts): Conf
     const next = edited(key, value)
     const refused = await ports.apply(printSections(next))
     if (refused !== undefined) {
-      // Its positions are in a text that nobody has seen.
+      // The line and column refer to the generated text, which the user cannot see, so they are removed.
       const reason = refused.replaceAll(first.conf.file, '').replace(/:\d+:\d+: (error )?/g, '')
       log(`${value ? 'setting' : 'deleting'} ${key} was rejected: ${reason}`)
       return 'InvalidParam'

@@ -14,7 +14,7 @@ export function keysAnswer(entries: Entries, prefix = ''): Json {
   return { keys: Object.fromEntries(keys) }
 }
 
-/** What a ring node has of cmap without `--corosync-ipc`. */
+/** The keys that a ring node reports when it runs without `--corosync-ipc`. */
 export function keysOfFile({ conf, text }: ConfSource, self: NodeId): Entries {
   const file = fileKeys(sectionsOf(text))
   return new Map([...file, ...derivedKeys(file, conf, self)])

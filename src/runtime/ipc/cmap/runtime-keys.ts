@@ -8,7 +8,7 @@ import { quorumInfo } from '../../groups/quorum-info.ts'
 import type { Store } from './store.ts'
 import { integerOf, str, u8, u32, u64, type Value } from './values.ts'
 
-/** `runtime.members.ID.*`, of every node that has been on a ring with this one since its start. */
+/** Maintains `runtime.members.ID.*` for every node that has been on a ring with this one since it started. */
 export function memberKeys(
   store: Store,
   self: NodeId,
@@ -43,7 +43,7 @@ export function memberKeys(
   return { hears: kind => hearers[kind] as ReturnType<Listener['hears']> }
 }
 
-/** Returns what brings `runtime.votequorum.*` up to a state of the node. As in corosync, a key appears when its option is first used. */
+/** Returns a function that updates `runtime.votequorum.*`. As in corosync, a key appears when its option is first used. */
 export function votequorumKeys(store: Store, node: Node, options: QuorumConf): (state: NodeState) => void {
   const machine = node.stack.machines.findIndex(one => one.name === 'Votequorum')
   const chosen = options.autoTieBreakerNode

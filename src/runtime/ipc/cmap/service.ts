@@ -18,11 +18,11 @@ import { clientWrites, type WritePorts } from './writes.ts'
 
 export interface Cmap extends Library {
   readonly allows: Access
-  /** For the keys of other services. */
+  /** Other services read their settings from it. */
   readonly store: Store
 }
 
-/** libcmap: the configuration and some of the state of this node, as typed keys. */
+/** Serves libcmap, which exposes the configuration and part of the state of this node as typed keys. */
 export function cmapLibrary(context: IpcContext): Cmap {
   const { daemon, host, ring, satellite } = context
   const store = createStore()

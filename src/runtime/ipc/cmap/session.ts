@@ -5,11 +5,11 @@ import { checkedValue, integer, integerOf, isInteger, longestValue, types, type 
 
 /** One of the maps that a handle can choose. */
 export interface KeyMap extends Pick<Store, 'get' | 'next' | 'track'> {
-  /** Without a value it deletes. */
+  /** Deletes the key if `value` is undefined. */
   readonly write: (key: string, value: Value | undefined) => CsError | Promise<CsError>
 }
 
-/** Of one handle. Pacemaker and corosync-qdevice have fewer than ten. */
+/** The limits for one connection. Pacemaker and corosync-qdevice use fewer than ten. */
 export const mostHandles = { iterators: 256, tracks: 256 } as const
 
 const [DELETE, MODIFY, ADD, PREFIX] = [1, 2, 4, 8]
@@ -18,11 +18,10 @@ const noBytes = Buffer.alloc(0)
 interface Track {
   readonly key: string
   readonly kinds: number
-  /** The client's own handle for it. */
   readonly theirs: bigint
 }
 
-/** The requests of libcmap, with the layouts of its ipc_cmap.h. `maps`: by cmap_map_t; a handle starts with the first. */
+/** Serves the requests of libcmap, in the layouts of ipc_cmap.h. `maps` is indexed by cmap_map_t; a session starts with the first. */
 export function cmapSession(maps: readonly [KeyMap, ...KeyMap[]], { event }: Pick<Connection, 'event'>): Session {
   const iterators = new Map<bigint, { readonly prefix: string; last: string }>()
   const tracks = new Map<bigint, Track>()
@@ -94,7 +93,7 @@ export function cmapSession(maps: readonly [KeyMap, ...KeyMap[]], { event }: Pic
   }
 }
 
-/** libcmap leaves the bytes behind an empty name as they happen to be. */
+/** libcmap leaves the bytes after an empty name uninitialised. */
 function keyOf(request: Request): string {
   return request.text(24, Math.min(request.u16(16), 256))
 }
@@ -113,7 +112,7 @@ function set(map: KeyMap, request: Request): CsError | Promise<CsError> {
   return value ? map.write(keyOf(request), value) : 'InvalidParam'
 }
 
-/** A client without room asks for the length and the type. */
+/** A client that passes a buffer size of 0 asks only for the length and the type. */
 function get(map: KeyMap, request: Request): Buffer {
   const [value, room] = [map.get(keyOf(request)), request.u64(280)]
   if (!value) return message(2, 'NotExist', 40)

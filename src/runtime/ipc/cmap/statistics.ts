@@ -6,7 +6,7 @@ import type { KeyMap } from './session.ts'
 import { createStore, replaceKeys } from './store.ts'
 import { u8, u32, u64, type Value } from './values.ts'
 
-/** By the kinds of messages, the causes of GATHER, and signals. */
+/** Maps message kinds, causes of GATHER and signals to the names of their counters in `stats.srp`. */
 const counted: Readonly<Record<string, string>> = {
   Token: 'orf_token_rx',
   Mcast: 'mcast_rx',
@@ -23,10 +23,10 @@ const counted: Readonly<Record<string, string>> = {
   Regular: 'operational_entered',
 }
 
-/** In milliseconds: how old a figure may be when it is read, and how often trackers are notified, as in corosync. */
+/** In milliseconds: the maximum age of a statistic when it is read, and the interval at which trackers are notified, as in corosync. */
 const [freshFor, trackedEvery] = [100, 1500]
 
-/** The map of `corosync-cmapctl -m stats`: those of corosync's figures that a node measures. A satellite has none. */
+/** The map of `corosync-cmapctl -m stats`, with those of corosync's statistics that a node measures. On a satellite it is empty. */
 export function statistics(
   clock: Clock,
   transport: Pick<Transport, 'knet'> | undefined,
@@ -85,7 +85,7 @@ export function statistics(
   }
 }
 
-/** A peer that speaks udpu has no link of knet. */
+/** A peer that uses udpu has no knet link. */
 function linkKeys({ knet }: Pick<Transport, 'knet'>): (readonly [string, Value])[] {
   if (!knet) return []
   return knet.links().flatMap(({ node, link, up, udpu }) => {

@@ -7,15 +7,15 @@ export interface Change {
   readonly old: Value | undefined
 }
 
-/** Typed keys in the order of their names. It checks nothing: what clients may write, `writes.ts` says. */
+/** Typed keys, sorted by name. The store validates nothing: `writes.ts` decides what clients may write. */
 export interface Store {
   readonly get: (key: string) => Value | undefined
-  /** Without a value it deletes. Writing what is there already is no change. */
+  /** Deletes the key if `value` is undefined. Trackers are not notified of a write that leaves the value unchanged. */
   readonly put: (key: string, value: Value | undefined) => void
-  /** The first key with the prefix behind `after`: an iteration holds only that name, and survives any change. */
+  /** Returns the first key after `after` that has the prefix. An iterator holds only its last key, so it survives any change. */
   readonly next: (prefix: string, after: string) => string | undefined
   readonly under: (prefix: string) => Entries
-  /** Returns how to stop. */
+  /** Returns a function that ends the tracking. */
   readonly track: (changed: (change: Change) => void) => () => void
   readonly size: () => { readonly keys: number; readonly bytes: number }
 }
@@ -26,7 +26,7 @@ export function createStore(): Store {
   const trackers = new Set<(change: Change) => void>()
   let bytes = 0
 
-  /** Where the key is, or would be. */
+  /** Finds the index of the key, or its insertion point, by binary search. */
   function position(key: string): number {
     let [low, high] = [0, sorted.length]
     while (low < high) {
@@ -76,7 +76,7 @@ export function createStore(): Store {
   }
 }
 
-/** Makes the keys under the prefixes those of `entries`, and writes its others too: deletions first, then in order. */
+/** Deletes the keys under `prefixes` that `entries` lacks, then writes all of `entries` in the order of their keys. */
 export function replaceKeys(store: Store, prefixes: readonly string[], entries: Entries): void {
   for (const prefix of prefixes)
     for (const key of store.under(prefix).keys()) if (!entries.has(key)) store.put(key, undefined)

@@ -5,7 +5,7 @@ export const types = ['i8', 'u8', 'i16', 'u16', 'i32', 'u32', 'i64', 'u64', 'flt
 export type Type = (typeof types)[number]
 export type IntegerType = Exclude<Type, 'flt' | 'dbl' | 'str' | 'bin'>
 
-/** As a client gets it: numbers in the machine's byte order, a string with its NUL. */
+/** A value in its wire format: numbers are in the machine's byte order, and a string includes its NUL. */
 export interface Value {
   readonly type: Type
   readonly bytes: Buffer
@@ -18,12 +18,12 @@ export function isKeyName(name: string): boolean {
   return /^[\w./:-]{3,255}$/.test(name)
 }
 
-/** corosync takes no longer value. */
+/** corosync's limit on the size of a value, in bytes. */
 export const longestValue = 16 * 1024
 
 const widths = { i8: 1, u8: 1, i16: 2, u16: 2, i32: 4, u32: 4, i64: 8, u64: 8, flt: 4, dbl: 8 } as const
 
-/** What a client sent, as it is stored; `undefined` if the length does not fit the type. A string may lack its NUL. */
+/** Validates and copies a client's value; `undefined` if the length does not fit the type. A missing NUL is added to a string. */
 export function checkedValue(type: Type, bytes: Uint8Array): Value | undefined {
   if (bytes.length > longestValue) return undefined
   if (type !== 'str')
@@ -33,7 +33,7 @@ export function checkedValue(type: Type, bytes: Uint8Array): Value | undefined {
   return { type, bytes: owned(bytes, end < 0 ? bytes.length + 1 : bytes.length) }
 }
 
-/** Not from Buffer's pool: one stored byte would keep 8 KiB alive. */
+/** Avoids Buffer's pool, where one stored byte would keep 8 KiB alive. */
 function owned(bytes: Uint8Array, length: number): Buffer {
   const copy = Buffer.alloc(length)
   copy.set(bytes)
@@ -60,7 +60,7 @@ export function isInteger(type: Type): type is IntegerType {
   return type[0] === 'i' || type[0] === 'u'
 }
 
-/** `undefined` for the other types. */
+/** Returns `undefined` unless the value is an integer. */
 export function integerOf({ type, bytes }: Value): bigint | undefined {
   if (!isInteger(type)) return undefined
   const highFirst = endianness() === 'LE' ? [...bytes].reverse() : [...bytes]
@@ -68,7 +68,7 @@ export function integerOf({ type, bytes }: Value): bigint | undefined {
   return type[0] === 'i' ? BigInt.asIntN(8 * bytes.length, unsigned) : unsigned
 }
 
-/** A string or an integer, as corosync.conf has it. */
+/** Formats a string or an integer as in corosync.conf. */
 export function textOf(value: Value): string | undefined {
   return value.type === 'str' ? value.bytes.toString('utf8', 0, value.bytes.length - 1) : integerOf(value)?.toString()
 }

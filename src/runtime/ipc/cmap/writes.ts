@@ -4,11 +4,11 @@ import type { KeyMap } from './session.ts'
 import type { Store } from './store.ts'
 import { integerOf, isKeyName, sameValue, textOf, u8, type Value } from './values.ts'
 
-/** What a write can act upon. A satellite has none of it. */
+/** The effects that a write can have on a ring node. A satellite has none. */
 export interface WritePorts {
   readonly configure: KeyMap['write']
   readonly cancelWaitForAll: () => CsError
-  /** `nodelist.dynamic`, on a node that can follow it. */
+  /** Whether `nodelist.dynamic` is set and the node runs the machine `Nodelist`. */
   readonly dynamic: () => boolean
 }
 
@@ -19,7 +19,7 @@ type Rule = 'read-only' | 'unsupported' | 'option' | 'node' | 'cancel' | 'stored
 
 const anyOf = (prefix: string, names: string) => new RegExp(`^${prefix}\\.(${names.trim().split(/\s+/).join('|')})$`)
 
-/** The first that matches counts. corosync acts upon whatever is `unsupported`, or passes over it in silence. */
+/** The first matching rule applies. corosync either applies an `unsupported` write or silently ignores it. */
 const rules: readonly (readonly [RegExp, Rule])[] = [
   [/^nodelist\.node\.(0|[1-9]\d{0,3})\.(nodeid|name|quorum_votes|ring[0-7]_addr)$/, 'node'],
   [/^(runtime\.(blackbox\.|force_gather$)|pload\.|resources\.|nozzle\.)/, 'unsupported'],
@@ -55,7 +55,7 @@ const rules: readonly (readonly [RegExp, Rule])[] = [
   [/^(totem|quorum|logging)\./, 'unsupported'],
 ]
 
-/** What clients may write, and what comes of it. No write of a key that corosync acts upon succeeds without its effect. */
+/** Checks and applies the writes of clients. A write to a key that corosync acts upon succeeds only if it takes effect here too. */
 export function clientWrites(store: Store, ports: WritePorts | undefined): KeyMap['write'] {
   return (key, value) => {
     const rule = rules.find(([keys]) => keys.test(key))?.[1] ?? 'stored'
@@ -75,7 +75,7 @@ export function clientWrites(store: Store, ports: WritePorts | undefined): KeyMa
   }
 }
 
-/** corosync 3 lets nobody edit the nodelist. A node cannot give up its own identity. */
+/** corosync 3 makes the nodelist read-only. Here a dynamic one can be edited, but of the local node only the votes. */
 function mayEditNode(store: Store, key: string, ports: WritePorts | undefined): boolean {
   const position = store.get('nodelist.local_node_pos')
   const own = position !== undefined && key.startsWith(`nodelist.node.${textOf(position)}.`)
@@ -85,12 +85,12 @@ function mayEditNode(store: Store, key: string, ports: WritePorts | undefined): 
 function fits(store: Store, old: Value | undefined, value: Value): boolean {
   const { keys, bytes } = store.size()
   const more = value.bytes.length - (old?.bytes.length ?? 0)
-  // Thousands of satellites must not use up the room of clients.
+  // The keys of satellites, of which there may be thousands, do not count towards the limit.
   const room = keys < storeLimits.keys || keys - store.under('satellites.').size < storeLimits.keys
   return (old !== undefined || room) && (more <= 0 || bytes + more <= storeLimits.bytes)
 }
 
-/** Of the right type, and such that a line of corosync.conf could say it. */
+/** Whether the value has the option's type and can be written as a line of corosync.conf. */
 function isOption(key: string, value: Value): boolean {
   return value.type === typeOfKey(key) && /^[\w.:%-]{1,255}$/.test(textOf(value) ?? '')
 }

@@ -1,12 +1,12 @@
 import { MalformedRequest, type Request } from '../wire.ts'
 import { longestWhole, places } from './messages.ts'
 
-/** `largestWhole` of spec/cpg.mu, known here before the message is. */
+/** Equals `largestWhole` of spec/cpg.mu. It is checked here at the first fragment, before the message is buffered. */
 const largest = 2 ** 24
-/** Bytes of unfinished messages, of all clients together. */
+/** The limit on the bytes of incomplete messages, for all clients together. */
 const mostHeld = 4 * largest
 
-/** The fragments of a whole message, `undefined` while more are to come, or why it is refused. */
+/** The fragments of a complete message, `undefined` while more are expected, or an error. */
 export type Assembled = readonly string[] | undefined | 'TooBig' | 'NoMemory' | 'Interrupt'
 
 export interface Assembler {
@@ -15,8 +15,8 @@ export interface Assembler {
 }
 
 /**
- * Makes an assembler for each client. libcpg hands over a large message in fragments. They enter the ring together,
- * so a membership change never interrupts the sender.
+ * Returns a factory of reassemblers, one for each client. libcpg sends a large message in fragments. They enter the ring together, so a
+ * membership change never interrupts the sender.
  */
 export function assemblers(): () => Assembler {
   let held = 0

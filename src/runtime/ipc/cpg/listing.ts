@@ -4,7 +4,7 @@ import { message, type Request } from '../wire.ts'
 import { addresses, groupAt, groupField, mostMembers, requests, responses } from './messages.ts'
 
 const kinds = { namesOnly: 1, oneGroup: 2 } as const
-/** Of one client; each holds a copy of the list. */
+/** The limit for one client. Each iterator holds a copy of the list. */
 const mostIterators = 64
 
 /** cpg_membership_get(3) and cpg_iteration_initialize(3), for one client. */
@@ -46,7 +46,7 @@ export function listingRequests(processes: () => Iterable<Process>): Record<numb
   }
 }
 
-/** In the order in which corosync-cpgtool prints them on corosync: groups last seen first; in each, the lowest member, then the others descending. */
+/** Orders as corosync-cpgtool does on corosync: groups last seen first; in each, the lowest member, then the others descending. */
 function byGroup(processes: Process[]): [string, Process[]][] {
   const groups = new Map<string, Process[]>()
   for (const one of processes.sort((a, b) => a.node - b.node || a.pid - b.pid)) {

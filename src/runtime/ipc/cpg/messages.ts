@@ -18,7 +18,7 @@ export const places = { first: 1, continued: 2, last: 3 } as const
 
 /** CPG_MEMBERS_MAX: libcpg copies each list into an array of this size, without a check. */
 export const mostMembers = 128
-/** A longer message goes in fragments, in both directions. */
+/** A longer message is fragmented, in both directions. */
 export const longestWhole = 2 ** 20 - 1024
 
 const reasons = { ByJoin: 1, ByLeave: 2, NodeDown: 3, NodeUp: 4, ProcDown: 5 } as const
@@ -49,7 +49,7 @@ export function ringEvent({ rep, seq }: Ring, members: readonly NodeId[]): Buffe
   return message(responses.totemConfchg, 'Ok', 48 + 4 * members.length, fields)
 }
 
-/** Gives `send` the events of a message. They come by the thousand, so the next one reuses the buffer. */
+/** Returns a function that encodes a delivery and passes its events to `send`. The buffer is reused for the next delivery. */
 export function createDeliveryWriter(): (delivery: DeliveryParts, send: (event: Buffer) => void) => void {
   const buffer = Buffer.allocUnsafeSlow(deliveryHead + longestWhole)
   let written: string | undefined

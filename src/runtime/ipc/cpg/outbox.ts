@@ -1,15 +1,15 @@
 import type { Named } from '../../../core/machine.ts'
 import type { CsError } from '../wire.ts'
 
-/** The requests of one client on their way to the machine, in their order. */
+/** A FIFO queue of one client's requests to the machine. */
 export interface Outbox {
-  /** `answered` gets any answer but TryAgain. */
+  /** `answered` is called with the first answer other than TryAgain. */
   readonly push: (signal: Named, answered?: (answer: CsError) => void) => void
-  /** Hands over what the machine takes now; `false` if something is left. */
+  /** Submits requests until the machine answers TryAgain. Returns whether the queue is empty. */
   readonly drain: () => boolean
 }
 
-/** A multicast has no response: libcpg has returned CS_OK, so the server keeps it for as long as the machine says TryAgain. */
+/** A multicast has no response, and libcpg has already returned CS_OK, so the server queues it while the machine answers TryAgain. */
 export function createOutbox(ask: (signal: Named) => CsError): Outbox {
   const signals: Named[] = []
   const callbacks: (((answer: CsError) => void) | undefined)[] = []

@@ -10,21 +10,21 @@ import { createOutbox } from './outbox.ts'
 
 interface Member {
   readonly connection: Connection
-  /** The ring event that follows its own join, which libcpg's CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF asks for. */
+  /** Suppresses the ring event after the client's own join, unless it has set CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF. */
   skipsRing: boolean
 }
 
-/** The groups of Muster's own controllers, parents and views. A client of `uidgid` must not speak for them. */
+/** The groups of Muster's own controllers, parents and views. A client that `uidgid` admits must not join them. */
 const reservedPrefix = 'muster-'
 
 const mcast = maker<Rec & Named & Readonly<Record<string, string | number>>>('kind', 'client', 'body', 'size')
 
-/** libcpg, on the signals of `spec/cpg.mu`. */
+/** Serves libcpg by translating to and from the signals of `spec/cpg.mu`. */
 export function cpgLibrary({ host, daemon }: IpcContext): Library {
   const machine = host.node.stack.machines.findIndex(one => one.name === 'Cpg')
   const state = () => host.state()[machine] as unknown as CpgState
   const members = new Map<number, Member>()
-  /** Outboxes that wait for room in the ring's queue, longest first. */
+  /** The flush functions of the outboxes that wait for space in the ring's queue, oldest first. */
   const blocked = new Set<() => void>()
   const [newAssembler, write] = [assemblers(), createDeliveryWriter()]
   let answer: CsError = 'Ok'
@@ -49,7 +49,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
       connection.pause(!done)
     }
 
-    /** Behind the multicasts before it. */
+    /** Queues a request behind the client's earlier multicasts, and resolves with its response. */
     function inTurn(response: number, signal: Named): Promise<Buffer> {
       return new Promise(resolve => outbox.push(signal, said => resolve(message(response, said))))
     }
@@ -113,7 +113,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
 
   function delivered(delivery: CpgDeliver): void {
     const { items } = delivery.clients
-    // Those of the control socket are positive.
+    // Clients of the control socket have positive ids.
     if ((items[0] as number) > 0) return
     write(delivery, event => {
       for (const client of items) members.get(client)?.connection.event(event)
@@ -139,7 +139,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
     }
   }
 
-  /** On a satellite. libcpg has no event for a gap. */
+  /** A satellite has missed messages. libcpg has no event for a gap, so the members of groups are disconnected. */
   function missed(): void {
     for (const [client, { connection }] of members)
       if (state().clients.has(client)) connection.disconnect('messages of its group were lost')

@@ -16,14 +16,14 @@ interface Verdict extends Membership {
 }
 interface Client {
   readonly event: Connection['event']
-  /** QUORUM_MODEL_V0 or _V1. Only the second has ring ids and node lists. */
+  /** QUORUM_MODEL_V0 or _V1. Only V1 has full ring ids and node list events. */
   model: number
 }
 
 /** QUORUM_SET: there is a quorum provider. */
 const quorumType = 1
 
-/** libquorum, on a ring node or a satellite. Its clients only ever see a verdict with the ring on which it was decided. */
+/** Serves libquorum on a ring node or a satellite. Quorum is always reported together with the ring on which it was decided. */
 export function quorumLibrary(): Library {
   const trackers = new Set<Client>()
   let membership: Membership = { ring: { rep: 0, seq: 0 }, members: [] }

@@ -3,7 +3,7 @@ import type { CsError } from '../wire.ts'
 /** CS_TRACK_CURRENT, CS_TRACK_CHANGES and CS_TRACK_CHANGES_ONLY. */
 const [current, changes, changesOnly] = [1, 2, 4]
 
-/** The trackstart of both quorum libraries. As in corosync, the present state is sent even if the request then fails. */
+/** Handles trackstart for both quorum libraries. As in corosync, the current state is sent even if the request then fails. */
 export function startTracking(
   flags: number,
   tracks: boolean,

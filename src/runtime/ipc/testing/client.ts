@@ -3,14 +3,14 @@ import { createConnections } from '../connection.ts'
 import type { Library } from '../library.ts'
 import { type Field, message, Request } from '../wire.ts'
 
-/** A client without shared memory. What it receives is read as a `Request` is: the error is `u32(16)`. */
+/** A client without shared memory. Responses and events are wrapped in `Request` for reading: the error code is `u32(16)`. */
 export interface TestClient {
-  /** Gives the response, if there is one at once. */
+  /** Returns the response if it is synchronous. */
   readonly ask: (id: number, size?: number, fields?: Readonly<Record<number, Field>>) => Request | undefined
   readonly send: (bytes: Buffer) => Request | undefined
   readonly responses: Request[]
   readonly events: Request[]
-  /** What the server has logged: why it disconnected the client. */
+  /** The server's log, which gives the reason for a disconnection. */
   readonly log: string[]
   readonly state: { reads: boolean; paused: boolean; connected: boolean }
   readonly close: () => void

@@ -4,7 +4,7 @@ import type { RingId } from '../../../formats/totem/bytes.ts'
 import type { QuorumInfo } from '../../groups/quorum-info.ts'
 import { message } from '../wire.ts'
 
-/** For the context that a client gave when it began to track. */
+/** Encodes an event with the context that the client passed to trackstart. */
 export type Notification = (context: bigint) => Buffer
 
 const states: Readonly<Record<NodeState, number>> = { Member: 1, Dead: 2, Departing: 3 }

@@ -4,10 +4,10 @@ import type { Request } from '../wire.ts'
 
 /** VOTEQUORUM_QDEVICE_MAX_NAME_LEN, with the NUL. */
 const nameSize = 255
-/** As on the control socket, and as many as corosync-quorumtool takes. */
+/** The same limit as on the control socket and in corosync-quorumtool. */
 const mostVotes = 0x7fff_ffff
 
-/** By request id, the signal of `spec/votequorum.mu` that a request stands for; `undefined` for an invalid parameter. */
+/** By request id, converts a request to a signal of `spec/votequorum.mu`, or to `undefined` if a parameter is invalid. */
 export const commands: Readonly<Record<number, (request: Request) => Named | undefined>> = {
   1: function setExpected(request) {
     const expected = request.u32(16)
@@ -26,7 +26,7 @@ export const commands: Readonly<Record<number, (request: Request) => Named | und
   },
   8: function poll(request) {
     const [rep, seq] = [request.u32(280), Number(request.u64(288))]
-    // What can name no ring stands for one that is never installed, so that the machine gives its usual refusal.
+    // An invalid ring id is replaced by one that is never installed, so that the machine gives its usual refusal.
     const ring = rec(rep > 0 && Number.isSafeInteger(seq) ? { rep, seq } : { rep: 1, seq: -1 })
     return rec({ kind: 'PollDevice', name: deviceName(request), castsVote: request.u32(272) !== 0, ring })
   },
@@ -35,7 +35,7 @@ export const commands: Readonly<Record<number, (request: Request) => Named | und
   },
 }
 
-/** The last byte of the field is taken for the NUL, whatever it is. */
+/** The last byte of the field is treated as the NUL, whatever its value. */
 export function deviceName(request: Request, at = 16): string {
   return request.text(at, nameSize).slice(0, nameSize - 1)
 }

@@ -30,7 +30,7 @@ const renamed: Readonly<Record<string, CsError>> = {
  */
 export function votequorumLibrary(host: Pick<Host, 'node' | 'state'>, quorum: Quorum): Library {
   const { node } = host
-  /** With the context of each. */
+  /** Maps each tracking connection to the context that its client passed to trackstart. */
   const trackers = new Map<Connection, bigint>()
   let listed: RingId = { rep: 0, seq: 0 }
   let nodeList = nodeListNotification(listed, [])

@@ -4,7 +4,7 @@ import { outOfTime, sizes } from '../wire.ts'
 import { type ClientRequest, changes } from './requests.ts'
 
 export interface AccessOptions {
-  /** Whether there is an `authfile`: requests are then authentic when they come here. */
+  /** Whether there is an `authfile`. If so, the MAC of each request has already been verified. */
   readonly keyed: boolean
   readonly tls: boolean
   /** Seconds. */
@@ -14,13 +14,13 @@ export interface AccessOptions {
 /** Where a connection comes from: this member's own host, the address of another member, or anywhere else. */
 export type Origin = 'local' | 'member' | 'remote'
 
-/** Why a request is refused, if it is: one of a fixed few. */
+/** Returns the reason if a request is refused. The reasons are a small fixed set. */
 export type Gate = (request: ClientRequest, bytes: Buffer, origin: Origin) => string | undefined
 
-/** Changes within twice `maxtimeskew` that are remembered. Beyond that the oldest could be replayed. */
+/** The size of the replay cache. With more changes than this within twice `maxtimeskew`, the oldest could be replayed. */
 const mostRemembered = 10_000
 
-/** A client may do no more than it could by posing as a member. */
+/** Authorises requests. A client may do no more than it could by posing as a member. */
 export function openGate({ keyed, tls, maxtimeskew }: AccessOptions, { wall }: Pick<Clock, 'wall'>): Gate {
   const seen = new Set<string>()
   return (request, bytes, origin) => {

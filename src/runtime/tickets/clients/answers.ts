@@ -9,7 +9,7 @@ import type { ClientRequest } from './requests.ts'
 export interface Peer {
   readonly id: NodeId
   readonly role: string
-  /** As the booth.conf has it, and resolved. */
+  /** The address as written in booth.conf; `ip` is the resolved one. */
   readonly address: string
   readonly ip: string
 }
@@ -37,7 +37,7 @@ export const resultCodes: Readonly<Record<string, string>> = {
 
 const pollMs = 100
 
-/** Answers requests that have passed the gate. Resolves after the last reply. */
+/** Returns the handler for authorised requests. It resolves after its last reply. */
 export function answering(options: AnswerOptions): (request: ClientRequest, client: Client) => Promise<void> {
   const { self, members, tickets, traffic, clock, log } = options
   const peerAt = (ip: string | null | undefined): Peer | undefined => members.find(one => one.ip === ip)
@@ -66,7 +66,7 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
     while (client.open() && !holds()) await new Promise<void>(resolve => clock.after(pollMs, resolve))
   }
 
-  /** An answer that takes time is announced, as boothd does it. */
+  /** Sends `More` first if the answer is not immediate, as boothd does. */
   async function announced(answer: Promise<Answer>, client: Client): Promise<Answer> {
     if ((await atMost(clock, 0, answer)) === undefined) client.reply('More')
     return answer
@@ -120,12 +120,12 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
     if (verb !== 'grant' && verb !== 'revoke') return attribute(request, ticket, client)
     const answer = await (verb === 'grant' ? grant : revoke)(request, ticket, client)
     finish(request, answer, client)
-    // At the third, a client without -w says that it has no result yet.
+    // A client without -w reports that it has no result yet only after the third `More`.
     if (resultCodes[answer.result] === 'More') for (const _ of [2, 3]) client.reply('More')
   }
 }
 
-/** With the limits of `muster ticket attribute`. */
+/** Applies the same limits as `muster ticket attribute`. */
 async function setAttribute(ticket: Ticket, name: string, value: string | undefined): Promise<Answer> {
   const fields = ticketVerbs['ticket-attribute']
   if (!fields.name.accepts(name)) return { result: 'Refused', cause: `the name must be ${fields.name.expected}` }

@@ -1,7 +1,7 @@
 import type { PeerTraffic } from '../network.ts'
 import type { TicketStatus } from '../ticket.ts'
 
-// What boothd sends to its clients as text. Scripts parse it, so the layout is boothd's.
+// The text replies to booth's clients. Scripts parse them, so the layout is boothd's.
 
 /** `nameOf` spells an address as the booth.conf does. */
 export function ticketList(tickets: readonly TicketStatus[], nameOf: (ip: string) => string): string {
@@ -20,7 +20,7 @@ export function ticketList(tickets: readonly TicketStatus[], nameOf: (ip: string
   return [...lines, ...warnings].join('')
 }
 
-/** Errors in sending and repeated messages are not counted by member. */
+/** Send errors and resends are not counted for each member, so they are printed as 0. */
 export function peerLines(role: string, address: string, traffic: PeerTraffic): string {
   const { sent, received, malformed, unauthenticated, invalid, lastReceived } = traffic
   return [
@@ -35,7 +35,7 @@ export function attributeLine(name: string, value: string, at: number | undefine
   return `${name} ${value} ${at === undefined ? '' : timeText(at)}\n`
 }
 
-/** In the member's time zone. */
+/** Formats in the member's time zone. */
 function timeText(ms: number): string {
   const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000)
   return local.toISOString().slice(0, 19).replace('T', ' ')

@@ -1,10 +1,10 @@
 import { decodeMessage, type Stamp, sizes, terminated } from '../wire.ts'
 
-/** What `booth` and `geostore` send, one to a connection. */
+/** A request of `booth` or `geostore`. A connection carries one. */
 export interface ClientRequest {
   readonly verb: (typeof verbs)[keyof typeof verbs]
   readonly ticket: string
-  /** Of an attribute. */
+  /** The name and value of an attribute. */
   readonly name: string
   readonly value: string
   /** `-F`, `-w` and `-C`. */
@@ -22,14 +22,14 @@ const valueSize = 128
 const attributeSize = 2 * sizes.name + valueSize
 export const longestRequest = sizes.header + attributeSize + sizes.mac
 
-/** How many bytes the request has that begins with these, as far as they tell. */
+/** The length of the request that begins with `start`, or that of a header while the header is incomplete. */
 export function lengthOf(start: Buffer): number {
   return start.length < sizes.header
     ? sizes.header
     : Math.min(Math.max(start.readUInt32BE(24), sizes.header), longestRequest)
 }
 
-/** Whatever the bytes are, a request or a reason comes out. */
+/** Never throws: any input gives a request or a reason for refusing it. */
 export function decodeRequest(bytes: Buffer, key?: Uint8Array): ClientRequest | { readonly refused: string } {
   const ofAttribute = bytes.toString('latin1', 28, 29) === 'A'
   const read = decodeMessage(bytes, ofAttribute ? attributeSize : sizes.ticket, key)

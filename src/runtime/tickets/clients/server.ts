@@ -16,7 +16,7 @@ export interface ClientOptions extends AnswerOptions {
   readonly maxtimeskew: number
 }
 
-/** Connections without a complete request, and those that wait for an answer. */
+/** Limits on the connections without a complete request, and on those that wait for an answer. */
 const [mostReading, mostWaiting] = [256, 64]
 const requestMs = 5000
 
@@ -62,7 +62,7 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
   }
 
   function accept(socket: Socket): void {
-    // The oldest goes, so that idle connections cannot lock an operator out.
+    // The oldest connection is closed, so that idle connections cannot lock an operator out.
     if (reading.size >= mostReading) drop(reading.values().next().value as Socket, `${mostReading} are incomplete`)
     reading.add(socket)
     const cancel = clock.after(requestMs, () => drop(socket, `no request within ${requestMs / 1000} s`))
@@ -74,7 +74,7 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
     })
     socket.on('data', (chunk: Buffer) => {
       countGarbage(chunk.length)
-      // A connection has one request. Its end is still noticed, unless the client keeps sending.
+      // A connection carries one request. The socket is paused only if more data arrives, so that a disconnection is still noticed.
       if (!reading.has(socket)) return void socket.pause()
       bytes = Buffer.concat([bytes, chunk.subarray(0, longestRequest)])
       if (bytes.length < lengthOf(bytes)) return
@@ -108,7 +108,7 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
   }
 }
 
-/** The client knows by its request which layout to read, and reads a refusal as a header. */
+/** The client chooses the layout of the reply by its request. It reads a refusal as a bare header. */
 function encodeReply(
   from: NodeId,
   request: ClientRequest | undefined,

@@ -4,13 +4,13 @@ import { type Element, within } from '../../../formats/cib/xml.ts'
 import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import { idOf, membersOf } from '../../../policy/edits/tree.ts'
 
-// A copy is a `configuration` element with only what depends on one ticket. Functions throw what an operator has to repair.
+// A copy is a `configuration` element with only the parts that depend on one ticket. Errors thrown here are meant for the operator.
 
 export const sections: readonly string[] = ['resources', 'constraints', 'tags']
 
 export interface Selection {
   readonly copy: Element
-  /** Constraints on its resources that stay at their site, each with the reason. */
+  /** The constraints and tags on its resources that are not replicated, each with the reason. */
   readonly left: readonly string[]
 }
 
@@ -42,7 +42,7 @@ function selectAsWritten(cib: Element, ticket: string): Selection {
   return { copy: element('configuration', {}, children), left }
 }
 
-/** 0 for an empty copy. The order of attributes, and of the elements of a section, differs between equal CIBs. */
+/** Returns 0 for an empty copy. Ignores the order of attributes and of a section's elements, which differs between equal CIBs. */
 export function digestOf(copy: Element): number {
   const shape = ({ name, attributes, children }: Element): unknown => [
     name,
@@ -58,12 +58,12 @@ export function partsOf(copy: Element): Element[] {
   return copy.children.flatMap(section => section.children)
 }
 
-/** The CIB with `offered` in place of its own copy. Whatever else it has stays, and stays in its order. */
+/** Replaces the CIB's own copy with `offered`. All other elements are kept, in their order. */
 export function withCopy(cib: Element, ticket: string, offered: Element): Element {
   const own = new Set(partsOf(selectAsWritten(cib, ticket).copy))
   const configuration = within(cib, 'configuration') ?? element('configuration')
   const rest = partsOf(configuration).filter(one => !own.has(one))
-  // Only these sections have ids that others refer to; a node's id may equal any.
+  // The ids of nodes are a separate namespace, so they cannot clash.
   const taken = new Set(rest.filter(one => one.name !== 'node').flatMap(idsIn))
   const ids = partsOf(offered).flatMap(idsIn)
   const clash = ids.find(id => taken.has(id))
@@ -82,7 +82,7 @@ export function withCopy(cib: Element, ticket: string, offered: Element): Elemen
     if (needed !== undefined) throw new Error(`${idOf(one)} refers to ${needed}, which the receiver has to define`)
   }
   const result = offered.children.reduce((root, section) => withSection(root, own, section), cib)
-  // Otherwise a sender could add what runs here without the ticket, or take over what belongs to this site.
+  // Otherwise a sender could add resources that run here without the ticket, or take over this site's own resources.
   if (digestOf(selectAsWritten(result, ticket).copy) !== digestOf(offered))
     throw new Error(`at the receiver, other resources or constraints would depend on ${ticket} than those of the offer`)
   return result
@@ -104,7 +104,7 @@ function withSection(cib: Element, own: ReadonlySet<Element>, { name, children: 
 
 type Resolver = (id: string) => readonly Element[]
 
-/** From the id of a resource, template or tag to the top-level resources that it stands for. */
+/** Maps the id of a resource, template or tag to the top-level resources that it stands for. */
 function resolver(resources: readonly Element[], tags: readonly Element[]): Resolver {
   const tops = new Map<string, Element[]>()
   for (const top of resources.filter(one => one.name !== 'template'))

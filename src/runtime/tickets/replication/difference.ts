@@ -6,7 +6,7 @@ import { partsOf } from './copy.ts'
 
 export const mostLines = 2000
 
-/** What turns one copy into another: each resource or constraint that differs, and its changed lines. Secrets are masked. */
+/** A diff of two copies: each resource or constraint that differs, and its changed lines. Secrets are masked. */
 export function differenceOf(before: Element, after: Element): string[] {
   const byTitle = (copy: Element) => new Map(partsOf(copy).map(one => [`${one.name} ${idOf(one)}`, linesOf(one)]))
   const [old, now] = [byTitle(before), byTitle(after)]

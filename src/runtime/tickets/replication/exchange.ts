@@ -17,12 +17,12 @@ export interface ExchangeOptions {
 }
 
 export interface Exchange {
-  /** Nothing if the site does not answer. */
+  /** Resolves with `undefined` if the site does not answer. */
   readonly offer: (to: NodeId, offer: Omit<Offer, 'kind' | 'id'>) => Promise<Response | undefined>
   readonly close: () => void
 }
 
-/** Two exchanges, as forcing needs, end before `muster ticket` gives up. */
+/** Short enough that the two exchanges of `--force` end before `muster ticket` times out. */
 const patienceMs = 25_000
 const connectionCheckMs = 1000
 /** Offers in progress, for each sender and ticket: one from its timer, and one from an operator. */
@@ -32,7 +32,7 @@ export function failed(why: string): Response {
   return { outcome: 'Failed', version: [], lines: [why] }
 }
 
-/** Offers and their replies over a channel that may lose either. */
+/** Sends offers and matches their replies, over a channel that may lose either. */
 export function openExchange({ channel, clock, warn, tickets, nameOf, receive }: ExchangeOptions): Exchange {
   const waiting = new Map<string, (response: Response | undefined) => void>()
   const open = new Map<string, number>()

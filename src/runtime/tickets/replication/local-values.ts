@@ -8,7 +8,7 @@ const marker = 'site-local'
 
 type Parameter = Pick<LocalValue, 'resource' | 'name'>
 
-/** The copy as it is sent: without this site's own values. */
+/** Removes this site's local values from the copy that is sent. */
 export function withheld(copy: Element, values: readonly LocalValue[]): Element {
   checkDeclared(copy, values)
   return mapPairs(copy, (resource, pair) => (declared(values, resource, pair) ? marked(pair, 'true') : pair))
@@ -19,20 +19,20 @@ function marked(pair: Element, mark: string): Element {
   return { ...pair, attributes: { ...attributes, [marker]: mark } }
 }
 
-/** Those of the declarations whose parameter the copy has. */
+/** Selects the declarations whose parameter is in the copy. */
 export function presentIn(copy: Element, values: readonly LocalValue[]): LocalValue[] {
   const pairs = pairsByResource(copy)
   return values.filter(({ resource, name }) => pairs.get(resource)?.some(one => one.attributes.name === name))
 }
 
-/** The parameters that an offer leaves to the receiver. */
+/** The parameters whose values the receiver of an offer has to supply. */
 export function markedIn(offer: Element): Parameter[] {
   return [...pairsByResource(offer)].flatMap(([resource, pairs]) =>
     pairs.filter(one => marker in one.attributes).map(one => ({ resource, name: one.attributes.name ?? '' })),
   )
 }
 
-/** Two copies without the values of these parameters, for a reply. The second marks the values that differ. */
+/** Removes the values of these parameters from both copies, for a reply. The second copy marks the values that differ. */
 export function redacted(before: Element, after: Element, hidden: readonly Parameter[]): [Element, Element] {
   const names = new Set(hidden.map(({ resource, name }) => `${resource} ${name}`))
   const isHidden = (resource: string, pair: Element): boolean => names.has(`${resource} ${pair.attributes.name}`)
@@ -49,7 +49,7 @@ export function redacted(before: Element, after: Element, hidden: readonly Param
   return [first, second]
 }
 
-/** An error message of the cluster without the values that these copies have for the parameters. */
+/** Masks the values that the copies have for these parameters in an error message of the cluster. */
 export function redactedText(text: string, copies: readonly Element[], hidden: readonly Parameter[]): string {
   const values = copies.flatMap(copy => {
     const pairs = pairsByResource(copy)
@@ -82,7 +82,7 @@ function pairsByResource(configuration: Element | undefined): Map<string, Elemen
   return new Map(membersOf(within(configuration, 'resources')).map(one => [idOf(one), pairsOf(one)]))
 }
 
-/** An offer with this site's values. One that only the sender declares stays as it is in `own`. */
+/** Fills this site's local values into an offer. A parameter that only the sender declares keeps its value from `own`. */
 export function localised(offer: Element, values: readonly LocalValue[], own: Element): Element {
   checkDeclared(offer, values)
   const current = pairsByResource(own)

@@ -2,11 +2,11 @@ import type { Verdict } from '../../../../gen/config-replication.ts'
 import { largestMessage } from '../../ring/tls/links.ts'
 import { mostLines } from './difference.ts'
 
-/** `Version` of the spec: each author's site and state folder, and its count of edits. */
+/** The spec's version vector `Version`: each author's site and state folder, and its count of edits. */
 export type VersionEntries = readonly (readonly [site: number, folder: string, count: number])[]
 
 interface Envelope {
-  /** A reply has that of its offer. */
+  /** A reply has the id of its offer. */
   readonly id: string
   readonly ticket: string
   readonly version: VersionEntries
@@ -32,7 +32,7 @@ const mostAuthors = 1000
 const verdicts: readonly Verdict[] = ['Proceed', 'InSync', 'Conflict', 'NotOwner', 'NotAccepted', 'NothingDepends']
 const outcomes: readonly unknown[] = [...verdicts, 'Written', 'Failed']
 
-/** Throws if the channel cannot carry it. */
+/** Throws if the message is too large for the channel. */
 export function encodeMessage(message: Offer | Reply): Buffer {
   const bytes = Buffer.from(JSON.stringify({ format, ...message }))
   if (bytes.length > largestMessage) throw new Error(`the resources exceed ${largestMessage} bytes`)

@@ -3,7 +3,7 @@ import { type Element, within } from '../../../formats/cib/xml.ts'
 import { idOf } from '../../../policy/edits/tree.ts'
 import { isVersion, type VersionEntries } from './messages.ts'
 
-/** The version of a site's copy, kept in its CIB because a member that is a cluster resource leaves its state folder behind. */
+/** The version of a site's copy. It is stored in the CIB, since a floating member loses its state folder when it moves. */
 export interface VersionRecord {
   readonly version: VersionEntries
   readonly digest: number
@@ -11,14 +11,14 @@ export interface VersionRecord {
 
 const setId = 'muster_replication'
 
-/** Nothing if it is missing or damaged. */
+/** Returns `undefined` if the record is missing or damaged. */
 export function recordIn(cib: Element, ticket: string): VersionRecord | undefined {
   const [first = '', ...rest] = pairIn(cib, ticket)?.attributes.value?.split(' ') ?? []
   const version = rest.map(one => one.split(':').map((part, i) => (i === 1 ? part : Number(part))))
   return /^\d{1,15}$/.test(first) && isVersion(version) ? { version, digest: Number(first) } : undefined
 }
 
-/** The same CIB if it has this record already. */
+/** Returns the same object if the CIB already has this record. */
 export function withRecord(cib: Element, ticket: string, { version, digest }: VersionRecord): Element {
   const value = [digest, ...version.map(one => one.join(':'))].join(' ')
   const old = pairIn(cib, ticket)

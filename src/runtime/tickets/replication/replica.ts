@@ -19,37 +19,36 @@ export interface ReplicaOptions {
   readonly ticket: string
   /** Runs `ConfigReplica`. */
   readonly host: ServedHost
-  /** Absent at a site without a cluster. */
   readonly cib: SiteCib | undefined
   readonly owner: () => NodeId | null
   readonly settings: () => TicketSettings
-  /** Of all tickets, since a resource may depend on several. */
+  /** The local values of all tickets, since a resource may depend on several. */
   readonly localValues: () => readonly LocalValue[]
   readonly nameOf: (site: NodeId) => string
 }
 
 export interface Publication extends Pick<Offer, 'version' | 'xml'> {
   readonly digest: number
-  /** The constraints that stay here. */
+  /** The constraints and tags that are not replicated. */
   readonly left: readonly string[]
 }
 
 export type Response = Pick<Reply, 'outcome' | 'version' | 'lines'>
 
-/** This site's copy of what depends on one ticket. Calls reject with what an operator has to repair. */
+/** This site's copy of the resources that depend on one ticket. Calls reject with errors that are meant for the operator. */
 export interface Replica {
   readonly publish: (commanded: boolean) => Promise<Publication | Verdict>
   /** Brings the record in the CIB up to date, for a member that starts on another node. Does not reject. */
   readonly record: () => Promise<void>
   readonly receive: (sender: NodeId, offer: Offer) => Promise<Response>
-  /** Whether the offer is to be repeated. */
+  /** Resolves with whether the offer should be repeated. */
   readonly acknowledge: (reply: Response, force: boolean) => Promise<boolean>
 }
 
 /** Pacemaker's version also changes with its status, so a busy cluster can refuse a patch several times. */
 const mostAttempts = 8
 
-/** `ReplicatingSite` in spec/models/config-replication.mu is its model. */
+/** The model of this code is `ReplicatingSite` in spec/models/config-replication.mu. */
 export function openReplica({ ticket, host, cib, owner, settings, localValues, nameOf }: ReplicaOptions): Replica {
   let decided: Decided | undefined
   let queue: Promise<unknown> = Promise.resolve()
@@ -66,7 +65,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     return { outcome: result.verdict, version: entriesOf(result.version), lines: [] }
   }
 
-  /** A CIB that was read before another step wrote it would count as an edit. */
+  /** Runs steps one at a time. A CIB that was read before another step wrote it would count as an edit. */
   function inTurn<T>(step: () => T | Promise<T>): Promise<T> {
     const result = queue.then(step)
     queue = result.catch(() => undefined)
@@ -107,7 +106,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     return { version, digest, left, xml: printVerbatim(withheld(copy, valuesFor(copy))) }
   }
 
-  /** Nothing if the CIB changed meanwhile. */
+  /** Resolves with `undefined` if the CIB changed during the attempt. */
   async function attempt(sender: NodeId, offer: Offer): Promise<Response | undefined> {
     const admitted = decide({ kind: 'Admit', sender, owner: owner(), accepts: settings().accept })
     if (admitted.outcome !== 'Proceed') return { ...admitted, version: [] }

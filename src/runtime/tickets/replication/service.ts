@@ -16,28 +16,28 @@ import { defaultSettings, type LocalValue, type Settings, type TicketSettings } 
 import type { SiteCib } from './site-cib.ts'
 
 export interface ReplicationOptions {
-  /** `ConfigReplica`. */
+  /** The machine `ConfigReplica`. */
   readonly machine: AnyMachine
   readonly self: NodeId
-  /** Addresses, this site's included. */
+  /** The addresses of all sites, including this one. */
   readonly sites: ReadonlyMap<NodeId, string>
   /** By ticket, its owner as this member knows it. */
   readonly owners: ReadonlyMap<string, () => NodeId | null>
   readonly channel: ConfigurationChannel
   readonly cib: SiteCib | undefined
-  /** Called at the start and at each reload. Throws if the file is wrong. */
+  /** Called at the start and at each reload. Throws if the file is invalid. */
   readonly readSettings: () => Settings
   readonly folder: string
   readonly trace: string | undefined
-  /** Tells this state folder from an earlier one of the same site. Without it, a random one is drawn. */
+  /** Distinguishes this state folder from an earlier one of the same site. The default is random. */
   readonly nonce?: string
 }
 
 const tickMs = 1000
-/** For `on-change`: how often the CIB is read, and when an unchanged copy is offered again. */
+/** For `on-change`: the interval between CIB reads, and until an unchanged copy is offered again after a failure or a success. */
 const [pollMs, retryMs, recheckMs] = [3000, 10_000, 300_000]
 
-/** Replicates what depends on each ticket to the other sites, and takes their offers. */
+/** Offers the resources that depend on each ticket to the other sites, and handles their offers. */
 export function replicationService(daemon: Assembly, options: ReplicationOptions): Service {
   const { self, sites, owners, cib, channel } = options
   const { clock } = daemon.system

@@ -7,7 +7,7 @@ export interface LocalValue {
   readonly at: string
 }
 
-/** What one site says about one ticket. */
+/** One site's replication settings for one ticket. */
 export interface TicketSettings {
   readonly accept: boolean
   /** A number is a period in milliseconds. */

@@ -17,7 +17,7 @@ export interface SiteCib {
 
 const timeoutMs = 20_000
 
-/** What `--cib` names at the time of each call: a `crm_ticket` with `cibadmin` beside it, or a node's state folder. */
+/** Resolves `--cib` at each call: it names a `crm_ticket` with `cibadmin` beside it, or a node's state folder. */
 export function siteCib(target: string, { ask }: Pick<System, 'ask'>): SiteCib {
   const current = (): SiteCib => {
     const found = statSync(target, { throwIfNoEntry: false })
@@ -55,7 +55,7 @@ function ofPacemaker(cibadmin: string): SiteCib {
         await run(cibadmin, ['--patch', '--xml-pipe'], patchOf(before, after))
         return true
       } catch (error) {
-        // The exit code does not tell a patch for an old version from one that does not apply.
+        // The exit code does not distinguish a patch for an old version from one that does not apply.
         if (JSON.stringify(versionOf(await read())) !== JSON.stringify(versionOf(before))) return false
         throw error
       }
@@ -63,7 +63,7 @@ function ofPacemaker(cibadmin: string): SiteCib {
   }
 }
 
-/** Both stacks refuse a patch whose source is not their version. */
+/** Both Muster and Pacemaker refuse a patch whose source version is not their current one. */
 function patchOf(before: Element, after: Element): string {
   const source = versionOf(before)
   const target = { ...source, epoch: String(Number(source.epoch) + 1), num_updates: '0' }
@@ -84,7 +84,7 @@ function treeOf(xml: string): Element {
   return root
 }
 
-/** A patch goes to stdin: it may have passwords, and arguments are public. */
+/** A patch goes to stdin, since it may contain passwords and other users can read arguments. */
 function run(command: string, args: readonly string[], input = ''): Promise<string> {
   const options = { timeout: timeoutMs, killSignal: 'SIGKILL', maxBuffer: limits.characters } as const
   return new Promise((resolve, reject) => {
