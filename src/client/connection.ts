@@ -18,11 +18,11 @@ export class GroupError extends Error {
 /** Requests and events over one control socket. */
 export interface Connection {
   /** Queues a request behind all earlier ones, and retries it while the node answers TryAgain. */
-  readonly inTurn: (request: object) => Promise<void>
+  readonly enqueue: (request: object) => Promise<void>
   /** Queues a message. Messages that queue up during one request are batched into the next. */
   readonly send: (verb: SendVerb, body: Uint8Array) => Promise<void>
   /** Sends a request ahead of the queue. */
-  readonly atOnce: (request: object) => Promise<void>
+  readonly sendNow: (request: object) => Promise<void>
   readonly closed: Promise<void>
   readonly close: () => Promise<void>
 }
@@ -32,10 +32,10 @@ export type SendVerb = 'send' | 'view-send'
 const kinds: Readonly<Record<SendVerb, number>> = { send: frameKind.send, 'view-send': frameKind.viewSend }
 
 /** The limits of one batch. A larger message is sent alone. */
-const most = { messages: 256, bytes: 100_000 } as const
+const batchLimits = { messages: 256, bytes: 100_000 } as const
 
 /** The exponential backoff after TryAgain, in milliseconds. The first delay is about one token rotation, which may free space. */
-const again = { first: 1, most: 160 } as const
+const retryMs = { first: 1, max: 160 } as const
 
 /** The largest body that fits into a frame. It exceeds the limit of any node. */
 const longestBody = longestFrame - headSize - 4
@@ -57,8 +57,8 @@ interface Message {
   readonly verb: SendVerb
 }
 
-interface Waiting {
-  readonly what: Message | { readonly request: object }
+interface QueueEntry {
+  readonly item: Message | { readonly request: object }
   readonly resolve: () => void
   readonly reject: (why: Error) => void
 }
@@ -70,35 +70,35 @@ interface Waiting {
 export function connect(path: string, onEvent: (event: object) => void): Promise<Connection> {
   return new Promise((resolve, reject) => {
     const inbox = new Inbox()
-    let heard = greeted
+    let onData = readGreeting
     // All data is read into one buffer, and is consumed or copied before the next read.
     const onread = { buffer: Buffer.allocUnsafeSlow(readSize), callback: read }
     const socket = connectTrusted({ path, onread }, () => socket.write(hello))
     function read(size: number): boolean {
       inbox.push(onread.buffer, size)
       try {
-        heard()
+        onData()
       } finally {
         inbox.release()
       }
       return true
     }
-    const hungUp = () => reject(new GroupError('the node closed the connection'))
-    function greeted(): void {
+    const onClose = () => reject(new GroupError('the node closed the connection'))
+    function readGreeting(): void {
       const line = inbox.line(longestFrame)
       if (line === undefined) return
-      socket.off('error', reject).off('close', hungUp)
+      socket.off('error', reject).off('close', onClose)
       const { result, error } = readLine<Answer>(line)
       if (result === 'Ok') {
-        const [connection, hear] = connectionOf(socket, inbox, onEvent)
-        heard = hear
+        const [connection, readFrames] = connectionOf(socket, inbox, onEvent)
+        onData = readFrames
         resolve(connection)
       } else {
         socket.on('error', () => undefined).destroy()
         reject(new GroupError(`the node does not support the framed protocol; it may be an older version: ${error}`))
       }
     }
-    socket.on('error', reject).on('close', hungUp)
+    socket.on('error', reject).on('close', onClose)
   })
 }
 
@@ -114,10 +114,10 @@ export function readLine<T extends { readonly error?: string }>(line: string): T
 /** Returns the connection, and a function to call whenever the inbox has new data. */
 function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => void): [Connection, () => void] {
   const waiting: { readonly resolve: (answer: Answer) => void; readonly reject: (why: Error) => void }[] = []
-  const queue: Waiting[] = []
+  const queue: QueueEntry[] = []
   const copy = createCopier()
   const readDelivery = createDeliveryReader()
-  let working = false
+  let draining = false
 
   socket.on('error', () => socket.destroy())
   const closed = new Promise<void>(resolve => {
@@ -127,17 +127,17 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
     })
   })
 
-  function hear(): void {
+  function readFrames(): void {
     for (let frame = inbox.frame(); frame; frame = inbox.frame()) {
       if (frame.kind === frameKind.delivery) onEvent(readDelivery(frame))
-      else if (frame.kind === frameKind.text) heard(frame.bytes.toString('utf8', frame.from, frame.to))
+      else if (frame.kind === frameKind.text) handleText(frame.bytes.toString('utf8', frame.from, frame.to))
     }
   }
 
-  function heard(json: string): void {
-    const said = JSON.parse(json) as { readonly event?: string }
-    if (said.event === undefined) waiting.shift()?.resolve(said as Answer)
-    else onEvent(said)
+  function handleText(json: string): void {
+    const parsed = JSON.parse(json) as { readonly event?: string }
+    if (parsed.event === undefined) waiting.shift()?.resolve(parsed as Answer)
+    else onEvent(parsed)
   }
 
   function ask(frame: readonly Buffer[]): Promise<Answer> {
@@ -151,68 +151,68 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
   }
 
   /** Sends queued requests until none is left. Accepted messages resolve at once, even if the rest of their batch is refused. */
-  async function work(): Promise<void> {
-    if (working) return
-    working = true
-    const took = (messages: number) => {
+  async function drainQueue(): Promise<void> {
+    if (draining) return
+    draining = true
+    const onAccepted = (messages: number) => {
       for (const one of queue.splice(0, messages)) one.resolve()
     }
     while (queue.length > 0)
       try {
-        await insist(next, took)
+        await askWithRetry(next, onAccepted)
       } catch (error) {
         // Only the refused entry fails. Later ones are sent in the next request.
         queue.shift()?.reject(error as Error)
       }
-    working = false
+    draining = false
   }
 
   function next(): readonly Buffer[] {
-    const { what } = queue[0] as Waiting
-    return 'verb' in what ? framed(kinds[what.verb], messages(what.verb)) : [textFrame(JSON.stringify(what.request))]
+    const { item } = queue[0] as QueueEntry
+    return 'verb' in item ? framed(kinds[item.verb], messages(item.verb)) : [textFrame(JSON.stringify(item.request))]
   }
 
   /** The messages at the head of the queue that fit into one batch. */
   function messages(verb: SendVerb): Copied[] {
-    const together: Copied[] = []
+    const batch: Copied[] = []
     let bytes = 0
-    for (const { what } of queue) {
-      if (!('verb' in what) || what.verb !== verb || together.length >= most.messages) break
-      bytes += what.copied.to - what.copied.from
-      if (together.length > 0 && bytes > most.bytes) break
-      together.push(what.copied)
+    for (const { item } of queue) {
+      if (!('verb' in item) || item.verb !== verb || batch.length >= batchLimits.messages) break
+      bytes += item.copied.to - item.copied.from
+      if (batch.length > 0 && bytes > batchLimits.bytes) break
+      batch.push(item.copied)
     }
-    return together
+    return batch
   }
 
   /** Retries while the node answers TryAgain. The request is rebuilt each time, since the node may have accepted part of a batch. */
-  async function insist(request: () => readonly Buffer[], took: (messages: number) => void): Promise<void> {
-    for (let wait: number = again.first; ; wait = Math.min(2 * wait, again.most)) {
+  async function askWithRetry(request: () => readonly Buffer[], onAccepted: (messages: number) => void): Promise<void> {
+    for (let wait: number = retryMs.first; ; wait = Math.min(2 * wait, retryMs.max)) {
       const answer = await ask(request())
       const taken = answer.taken ?? (answer.result === 'Ok' ? 1 : 0)
-      took(taken)
+      onAccepted(taken)
       if (answer.result === 'Ok') return
       if (answer.result !== 'TryAgain') throw refusal(answer)
-      if (taken > 0) wait = again.first
+      if (taken > 0) wait = retryMs.first
       await new Promise(resolve => setTimeout(resolve, wait))
     }
   }
 
-  function inTurn(what: Waiting['what']): Promise<void> {
+  function enqueue(item: QueueEntry['what']): Promise<void> {
     return new Promise((resolve, reject) => {
-      queue.push({ what, resolve, reject })
-      void work()
+      queue.push({ item, resolve, reject })
+      void drainQueue()
     })
   }
 
   const connection: Connection = {
-    inTurn: request => inTurn({ request }),
+    enqueue: request => enqueue({ request }),
     send: (verb, body) =>
       body.byteLength > longestBody
         ? Promise.reject(new GroupError('the node returned TooBig', 'TooBig'))
-        : inTurn({ verb, copied: copy(body) }),
-    atOnce: request =>
-      insist(
+        : enqueue({ verb, copied: copy(body) }),
+    sendNow: request =>
+      askWithRetry(
         () => [textFrame(JSON.stringify(request))],
         () => {},
       ),
@@ -222,7 +222,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
       return closed
     },
   }
-  return [connection, hear]
+  return [connection, readFrames]
 }
 
 function refusal({ result, error }: Answer): GroupError {
@@ -230,7 +230,7 @@ function refusal({ result, error }: Answer): GroupError {
 }
 
 /** Decodes the body of an event if it arrived as base64. */
-export function withBytes(said: { readonly body?: string | Uint8Array }): object {
+export function withBytes(parsed: { readonly body?: string | Uint8Array }): object {
   // The result is not a Buffer, whose `slice` would not copy.
-  return typeof said.body !== 'string' ? said : { ...said, body: new Uint8Array(Buffer.from(said.body, 'base64')) }
+  return typeof parsed.body !== 'string' ? parsed : { ...parsed, body: new Uint8Array(Buffer.from(parsed.body, 'base64')) }
 }

@@ -41,10 +41,10 @@ export interface GroupClient {
 
 /** Connects to a node on this machine. Rejects if no node listens on the socket. */
 export async function connectGroup({ socket, onEvent, pid = process.pid }: GroupOptions): Promise<GroupClient> {
-  const { inTurn, send, closed, close } = await connect(socket, event => onEvent(withBytes(event) as GroupEvent))
+  const { enqueue, send, closed, close } = await connect(socket, event => onEvent(withBytes(event) as GroupEvent))
   return {
-    join: group => inTurn({ do: 'join', group, pid }),
-    leave: () => inTurn({ do: 'leave' }),
+    join: group => enqueue({ do: 'join', group, pid }),
+    leave: () => enqueue({ do: 'leave' }),
     send: body => send('send', body),
     ...{ closed, close },
   }

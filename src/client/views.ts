@@ -46,15 +46,15 @@ export interface ViewsClient {
 
 /** Connects to a node on this machine. Rejects if no node listens on the socket. */
 export async function connectViews({ socket, onEvent }: ViewsOptions): Promise<ViewsClient> {
-  const { inTurn, send, atOnce, closed, close } = await connect(socket, event =>
+  const { enqueue, send, sendNow, closed, close } = await connect(socket, event =>
     onEvent(withBytes(event) as ViewsEvent),
   )
   return {
-    join: (group, remembers) => inTurn({ do: 'view-join', group, ...(remembers && { remembers }) }),
+    join: (group, remembers) => enqueue({ do: 'view-join', group, ...(remembers && { remembers }) }),
     // This bypasses the queue, where messages may wait for long while the group is blocked.
-    leave: () => atOnce({ do: 'view-leave' }),
+    leave: () => sendNow({ do: 'view-leave' }),
     send: body => send('view-send', body),
-    name: node => atOnce({ do: 'view-name', node }),
+    name: node => sendNow({ do: 'view-name', node }),
     ...{ closed, close },
   }
 }

@@ -14,14 +14,14 @@ export interface Channel {
   readonly disconnect: () => void
 }
 
-export interface Attendant {
+export interface ChannelHandler {
   /** The buffers are valid only during the call. */
   readonly requests: (all: readonly Buffer[]) => void
   readonly closed: () => void
 }
 
 export interface Connections {
-  readonly attend: (library: Library, channel: Channel) => Attendant
+  readonly serveChannel: (library: Library, channel: Channel) => ChannelHandler
   readonly counts: () => { readonly connections: number; readonly queuedBytes: number; readonly dropped: number }
 }
 
@@ -30,8 +30,8 @@ export const queueLimits = { client: 40 * 2 ** 20, all: 128 * 2 ** 20 } as const
 /** The bytes of memory that a queued event takes in addition to its content. */
 const eventOverhead = 128
 /** The libraries wait for each response, so only a faulty client has several outstanding. */
-const mostOutstanding = 16
-const longestRetry = 64
+const maxOutstanding = 16
+const maxRetryMs = 64
 
 /** Connects channels to libraries: dispatches requests, queues events, and limits the memory that a client can take. */
 export function createConnections(clock: Clock, log: (event: string, text: string) => void): Connections {
@@ -49,7 +49,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
     return copy
   }
 
-  function attend(library: Library, channel: Channel): Attendant {
+  function serveChannel(library: Library, channel: Channel): ChannelHandler {
     const queue = { bytes: 0, drop }
     let events: Buffer[] = []
     let [open, outstanding] = [true, 0]
@@ -90,7 +90,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
       cancelRetry = clock.after(ms, () => {
         const full = events.findIndex(bytes => !channel.offer(bytes))
         for (const sent of events.splice(0, full < 0 ? events.length : full)) account(-sent.length - eventOverhead)
-        if (full >= 0) retry(full > 0 ? 1 : Math.min(2 * ms, longestRetry))
+        if (full >= 0) retry(full > 0 ? 1 : Math.min(2 * ms, maxRetryMs))
       })
     }
 
@@ -108,7 +108,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
       const response = handler ? handler(request) : message(0, 'NotSupported')
       if (response instanceof Promise) {
         response.then(respond, fail).finally(() => outstanding--)
-        if (++outstanding > mostOutstanding) drop('it does not wait for its responses')
+        if (++outstanding > maxOutstanding) drop('it does not wait for its responses')
       } else if (response) respond(response)
     }
 
@@ -136,5 +136,5 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
     }
   }
 
-  return { attend, counts: () => ({ connections: queues.size, queuedBytes, dropped }) }
+  return { serveChannel, counts: () => ({ connections: queues.size, queuedBytes, dropped }) }
 }

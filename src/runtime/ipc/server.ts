@@ -1,12 +1,12 @@
 import { constants } from 'node:os'
-import type { Attendant, Channel } from './connection.ts'
+import type { Channel, ChannelHandler } from './connection.ts'
 import type { Libqb, Pointer, Poll, Readiness } from './libqb.ts'
 
 export interface ServerOptions {
   readonly name: string
   /** Returns 0 to accept the client, or the errno with which it is refused. */
   readonly admit: (uid: number, gid: number) => number
-  readonly attend: (channel: Channel) => Attendant
+  readonly serveChannel: (channel: Channel) => ChannelHandler
 }
 
 /** The size that corosync's libraries request for each of a connection's three ring buffers. */
@@ -16,7 +16,7 @@ const [POLLIN, POLLOUT, POLLHUP] = [1, 4, 16]
 const FIONREAD = 0x541b
 const SHUT_RDWR = 2
 /** Any local user can connect, and libqb has no handshake timeout. Beyond this limit, the oldest pending connection is closed. */
-const mostHandshakes = 128
+const maxHandshakes = 128
 const sharedMemory = 1
 /** `multicastsOff` is the level at which libcpg returns CS_ERR_TRY_AGAIN. */
 const rates = { fast: 0, multicastsOff: 4 } as const
@@ -36,16 +36,16 @@ const inbox = Buffer.allocUnsafeSlow(2 * bufferSize)
 const unread = new Int32Array(1)
 
 /** Opens a shared-memory libqb server whose descriptors Node's event loop polls. Returns a function that closes it. */
-export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): () => void {
+export function openServer(qb: Libqb, { name, admit, serveChannel }: ServerOptions): () => void {
   const watches = new Map<number, Watch>()
-  const clients = new Map<Pointer, Attendant>()
+  const clients = new Map<Pointer, ChannelHandler>()
   const pausing = new Set<Pointer>()
-  let [held, serving] = [false, true]
+  let [throttled, serving] = [false, true]
   let [requests, filled, announced]: [Buffer[], number, number] = [[], 0, 0]
   /** Closed connections are reported after the dispatch, because libqb still uses a connection after its callbacks return. */
-  let gone: Attendant[] = []
+  let closedClients: ChannelHandler[] = []
 
-  function ready(fd: number, watch: Watch, status: number, got: Readiness): void {
+  function dispatch(fd: number, watch: Watch, status: number, got: Readiness): void {
     const client = clients.get(watch.data)
     const input = got.readable || got.disconnect
     // A client writes a request to shared memory, then a byte to the socket. libqb blocks until it has the byte of each request that it
@@ -61,33 +61,33 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
       ;[requests, filled] = [[], 0]
       client?.requests(all)
     }
-    reportGone()
+    reportClosed()
   }
 
   /** libqb closes a socket when it finds it shut down. */
   function limitHandshakes(): void {
     const pending = [...watches].filter(([, { data }]) => data !== server && !clients.has(data))
-    for (const [fd] of pending.slice(0, -mostHandshakes)) qb.shutdown(fd, SHUT_RDWR)
+    for (const [fd] of pending.slice(0, -maxHandshakes)) qb.shutdown(fd, SHUT_RDWR)
   }
 
   /** libqb has flow control only for a whole server. It is switched between turns of the event loop, so no client is starved. */
-  function regulate(again = false): void {
+  function updateFlowControl(force = false): void {
     setImmediate(() => {
-      if (!serving || (held === pausing.size > 0 && !again)) return
-      held = pausing.size > 0
-      qb.rateLimit(server, held ? rates.multicastsOff : rates.fast)
+      if (!serving || (throttled === pausing.size > 0 && !force)) return
+      throttled = pausing.size > 0
+      qb.rateLimit(server, throttled ? rates.multicastsOff : rates.fast)
       for (const [fd, one] of watches) arm(fd, one)
     })
   }
 
-  function reportGone(): void {
-    const all = gone
-    if (all.length > 0) gone = []
+  function reportClosed(): void {
+    const all = closedClients
+    if (all.length > 0) closedClients = []
     for (const client of all) client.closed()
   }
 
   /** `size` comes from the client and is not trusted. A negative result ends the dispatch, and the request counts as read. */
-  function requested(_connection: Pointer, data: Pointer, size: Pointer): number {
+  function onRequest(_connection: Pointer, data: Pointer, size: Pointer): number {
     const request = inbox.subarray(filled, filled + (size <= bufferSize ? Number(size) : 0))
     qb.copy(request, data, request.length)
     requests.push(request)
@@ -97,11 +97,11 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
 
   function arm(fd: number, watch: Watch): void {
     // libqb reads nothing while the server is throttled, so polling for input would spin.
-    const readable = !(held && clients.has(watch.data))
+    const readable = !(throttled && clients.has(watch.data))
     const wanted = { readable, writable: (watch.events & POLLOUT) !== 0, disconnect: readable }
-    const told = (status: number, got: Readiness) => ready(fd, watch, status, got)
-    if (watch.poll) watch.poll.start(wanted, told)
-    else watch.poll = qb.poll(fd, wanted, told)
+    const onReady = (status: number, got: Readiness) => dispatch(fd, watch, status, got)
+    if (watch.poll) watch.poll.start(wanted, onReady)
+    else watch.poll = qb.poll(fd, wanted, onReady)
   }
 
   function watch(_priority: number, fd: number, events: number, data: Pointer, dispatcher: unknown): undefined {
@@ -120,30 +120,30 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
     qb.stats(connection, stats, 0)
     // libqb reuses the address of a closed connection.
     const live = () => clients.get(connection) === client
-    const client: Attendant = attend({
+    const client: ChannelHandler = serveChannel({
       pid: stats.readInt32LE(0),
       respond: bytes => !live() || qb.respond(connection, bytes, bytes.length) !== -EAGAIN,
       offer: bytes => !live() || qb.event(connection, bytes, bytes.length) !== -EAGAIN,
       pause: paused => {
         if (!live() || pausing.has(connection) === paused) return
         pausing[paused ? 'add' : 'delete'](connection)
-        regulate()
+        updateFlowControl()
       },
       disconnect: () =>
         setImmediate(() => {
           if (live()) qb.disconnect(connection)
-          reportGone()
+          reportClosed()
         }),
     })
     clients.set(connection, client)
-    if (held) regulate(true)
+    if (throttled) updateFlowControl(true)
   }
 
   function closed(connection: Pointer): undefined {
     const client = clients.get(connection)
-    if (client) gone.push(client)
+    if (client) closedClients.push(client)
     clients.delete(connection)
-    if (pausing.delete(connection)) regulate()
+    if (pausing.delete(connection)) updateFlowControl()
   }
 
   /** The client chooses the size of the buffers, and libqb allocates them after this callback. */
@@ -156,7 +156,7 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
     BigUint64Array.of(
       qb.callback([pointer, 'uint', 'uint'], accept),
       qb.callback([pointer], created),
-      qb.callback([pointer, pointer, 'size_t'], requested),
+      qb.callback([pointer, pointer, 'size_t'], onRequest),
       qb.callback([pointer], closed),
       0n,
     ),

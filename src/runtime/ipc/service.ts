@@ -16,7 +16,7 @@ import { openServer } from './server.ts'
 import { votequorumLibrary } from './votequorum/service.ts'
 
 /** Each connection takes 3 MiB of /dev/shm. Pacemaker opens six. */
-const mostConnections = 512
+const maxConnections = 512
 const { EACCES, EMFILE } = constants.errno
 
 /** Starts the servers of all libraries. Rejects if koffi or libqb is missing, or if another process already serves them. */
@@ -32,8 +32,8 @@ export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
 
   function admit(uid: number, gid: number): number {
     const allowed = uid === 0 || gid === 0 || cmap.allows(uid, gid)
-    if (allowed && connections.counts().connections < mostConnections) return 0
-    const why = allowed ? `${mostConnections} clients are connected` : 'it is neither root nor listed in uidgid'
+    if (allowed && connections.counts().connections < maxConnections) return 0
+    const why = allowed ? `${maxConnections} clients are connected` : 'it is neither root nor listed in uidgid'
     warn(`${uid} ${allowed}`, `refused a client with uid ${uid} and gid ${gid}: ${why}`)
     return allowed ? EMFILE : EACCES
   }
@@ -41,7 +41,7 @@ export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
   const status: Service = { status: () => ({ ipc: connections.counts() }) }
   host.serve([status, ...libraries])
   for (const library of libraries) {
-    const close = openServer(qb, { name: library.name, admit, attend: channel => connections.attend(library, channel) })
+    const close = openServer(qb, { name: library.name, admit, serveChannel: channel => connections.serveChannel(library, channel) })
     daemon.serve([{ close }])
   }
 }

@@ -7,10 +7,10 @@ import { authkey } from '../ring/authkey.ts'
 import { counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
 import { answer, greeting, proofOfParent, sizes } from './handshake.ts'
-import { longestFrame, mostUnread } from './link.ts'
-import { meetParent, meetSatellite } from './meeting.ts'
+import { longestFrame, maxUnread } from './link.ts'
+import { authenticateParent, authenticateSatellite } from './meeting.ts'
 import { createParentLinks } from './parent-links.ts'
-import { mostStrangers, openSatelliteServer } from './satellite-server.ts'
+import { maxUnauthenticated, openSatelliteServer } from './satellite-server.ts'
 
 // Each kind of bad connection, over loopback to an end that the test has started: it is closed and counted, and little is read of it.
 
@@ -57,8 +57,8 @@ async function satellite() {
   const dial = () => owned(createConnection(server.port, address))
   async function asParent() {
     const socket = dial()
-    const { sealed } = await meetSatellite(socket, key, ends, nonce)
-    const content = sealed.out.seal(0, Buffer.from('Hello'))
+    const { ciphers } = await authenticateSatellite(socket, key, ends, nonce)
+    const content = ciphers.out.seal(0, Buffer.from('Hello'))
     return { socket, hello: Buffer.concat([lengthOf(content.length), content]) }
   }
   const counted = (all: Record<string, number>) => soon(() => expect(count.all()).toMatchObject(all))
@@ -73,9 +73,9 @@ function lengthOf(length: number): Buffer {
 
 test('half-open connections beyond the limit displace the oldest, and a parent still gets in', async () => {
   const { dial, asParent, counted, heard } = await satellite()
-  const sockets = Array.from({ length: mostStrangers + 10 }, () => dial().resume())
+  const sockets = Array.from({ length: maxUnauthenticated + 10 }, () => dial().resume())
   await counted({ 'stranger: displaced': 10 })
-  await soon(() => expect(sockets.filter(one => !one.destroyed)).toHaveLength(mostStrangers))
+  await soon(() => expect(sockets.filter(one => !one.destroyed)).toHaveLength(maxUnauthenticated))
   const { socket, hello } = await asParent()
   socket.write(hello)
   await soon(() => expect(heard).toEqual(['Hello']))
@@ -146,7 +146,7 @@ async function parent() {
   send('Hello')
   const socket = owned((await once(server, 'connection'))[0])
   async function meet(): Promise<void> {
-    await meetParent(socket, key, ends.satellite, nonce)
+    await authenticateParent(socket, key, ends.satellite, nonce)
     await once(socket, 'readable')
   }
   const counted = (name: string) => soon(() => expect(count.all()).toEqual({ [`satellite ${name}`]: 1 }))
@@ -156,7 +156,7 @@ async function parent() {
 test('a parent cuts off a satellite that does not read', async () => {
   const { send, meet, counted, lost } = await parent()
   await meet()
-  for (let sent = 0; sent < mostUnread + kernel && lost.length === 0; sent += large.length) {
+  for (let sent = 0; sent < maxUnread + kernel && lost.length === 0; sent += large.length) {
     send('Large')
     await new Promise(setImmediate)
   }

@@ -4,7 +4,7 @@ import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { satelliteProvider } from '../groups/quorum-info.ts'
 import { ringName } from '../ring/ring-name.ts'
-import { type Breakage, breakages } from './link.ts'
+import { type CloseReason, closeReasons } from './link.ts'
 
 /** The answer to `quorum` and `watch` on a satellite, which knows no votes. */
 export type SatelliteQuorum = {
@@ -21,16 +21,16 @@ export interface Follower extends Listener {
   readonly status: () => { readonly [name: string]: Json }
   readonly parent: () => NodeId | undefined
   /** Records why a connection ended. Called before the machine gets the signal `Lost`. */
-  readonly broke: (peer: NodeId, why: Breakage) => void
+  readonly connectionLost: (peer: NodeId, why: CloseReason) => void
   /** Records that this satellite is shutting down. */
-  readonly leaves: () => void
+  readonly markLeaving: () => void
   /** How often the satellite was attached to a parent, and how often it missed messages. */
   readonly counts: () => { readonly attached: number; readonly missed: number }
   readonly quorum: () => SatelliteQuorum
   /** Subscribes the client to changes of `quorum`, and returns the current value. */
   readonly watch: (client: number) => SatelliteQuorum
   /** Registers a client that uses process groups, so that it is notified of missed messages. */
-  readonly has: (client: number) => void
+  readonly addClient: (client: number) => void
   readonly gone: (client: number) => void
 }
 
@@ -44,35 +44,35 @@ const released = 'it has released this satellite (a stop, a move, a reload, a ne
 export function createFollower(
   self: NodeId,
   log: (event: string, text: string) => void,
-  tell: (client: number, line: string) => void,
+  notify: (client: number, line: string) => void,
 ): Follower {
   const clients = new Set<number>()
   const watchers = new Set<number>()
   const counts = { attached: 0, missed: 0 }
   let parent: NodeId | undefined
-  let breakage: Breakage | undefined
+  let closeReason: CloseReason | undefined
   let leaving = false
   let quorum: SatelliteQuorum = { node: self, provider: satelliteProvider, quorate: false, members: [] }
 
   const replaced = (before: NodeId) => (before === parent ? ', on a new connection' : `, in place of node ${before}`)
 
-  const hearing: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Attached: signal => {
       const before = parent
       parent = (signal as unknown as Attached).parent
-      breakage = undefined
+      closeReason = undefined
       counts.attached++
       log('attached', `node ${parent} is the parent now${before === undefined ? '' : replaced(before)}`)
     },
     Detached: () => {
-      const why = leaving ? 'this satellite is shutting down' : breakage ? breakages[breakage] : released
+      const why = leaving ? 'this satellite is shutting down' : closeReason ? closeReasons[closeReason] : released
       log('detached', `node ${parent} is no longer the parent: ${why}`)
       parent = undefined
     },
     Missed: () => {
       counts.missed++
       log('missed', 'messages were lost: no parent still had them')
-      for (const client of clients) tell(client, '{"event":"missed"}')
+      for (const client of clients) notify(client, '{"event":"missed"}')
     },
     QuorumForwarded: signal => {
       const { ring, members, quorate } = (signal as QuorumForwarded).verdict
@@ -82,11 +82,11 @@ export function createFollower(
         ...{ quorate, members: [...members].map(node => ({ node })) },
       }
       const line = JSON.stringify(quorum)
-      if (line !== before) for (const client of watchers) tell(client, line)
+      if (line !== before) for (const client of watchers) notify(client, line)
     },
   }
   return {
-    hears: kind => hearing[kind],
+    hears: kind => signalHandlers[kind],
     status: () => ({
       satellite: true,
       quorate: quorum.quorate,
@@ -94,10 +94,10 @@ export function createFollower(
       ...(quorum.ring !== undefined && { ring: quorum.ring, members: quorum.members.map(one => one.node) }),
     }),
     parent: () => parent,
-    broke: (peer, why) => {
-      if (peer === parent) breakage = why
+    connectionLost: (peer, why) => {
+      if (peer === parent) closeReason = why
     },
-    leaves: () => {
+    markLeaving: () => {
       leaving = true
     },
     counts: () => counts,
@@ -106,7 +106,7 @@ export function createFollower(
       watchers.add(client)
       return quorum
     },
-    has: client => void clients.add(client),
+    addClient: client => void clients.add(client),
     gone: client => {
       clients.delete(client)
       watchers.delete(client)

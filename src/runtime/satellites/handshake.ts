@@ -19,7 +19,7 @@ const proofSize = 32
 export const sizes = { greeting: 17 + nonceSize, answer: nonceSize + proofSize, proof: proofSize } as const
 
 /** The ciphers for the two directions of a connection, as seen from one end. */
-export interface Sealed {
+export interface SessionCiphers {
   readonly out: Direction
   readonly into: Direction
 }
@@ -53,12 +53,12 @@ export function proofOfParent(key: Authkey, greeted: Buffer, answered: Buffer): 
   return proof(key, 'parent', greeted, answered)
 }
 
-export function provesSatellite(key: Authkey, greeted: Buffer, answered: Buffer): boolean {
+export function verifySatellite(key: Authkey, greeted: Buffer, answered: Buffer): boolean {
   const nonce = answered.subarray(0, nonceSize)
   return timingSafeEqual(answered.subarray(nonceSize), proof(key, 'satellite', greeted, nonce))
 }
 
-export function provesParent(key: Authkey, greeted: Buffer, answered: Buffer, proved: Buffer): boolean {
+export function verifyParent(key: Authkey, greeted: Buffer, answered: Buffer, proved: Buffer): boolean {
   return timingSafeEqual(proved, proof(key, 'parent', greeted, answered))
 }
 
@@ -69,7 +69,7 @@ function proof(key: Authkey, who: string, ...parts: readonly Uint8Array[]): Buff
 }
 
 /** Derives the session keys of this connection, one for each direction. */
-export function sealedAs(side: keyof Ends, key: Authkey, ends: Ends, greeted: Buffer, answered: Buffer): Sealed {
+export function deriveCiphers(side: keyof Ends, key: Authkey, ends: Ends, greeted: Buffer, answered: Buffer): SessionCiphers {
   const sessions = {
     parent: greeted.toString('latin1', 17),
     satellite: answered.toString('latin1', 0, nonceSize),

@@ -3,8 +3,16 @@ import { Duplex } from 'node:stream'
 import { expect, test, vi } from 'vitest'
 import { inSlice, sliceIsOver } from '../host/slices.ts'
 import { authkey } from '../ring/authkey.ts'
-import { answer, greeting, proofOfParent, provesParent, provesSatellite, readGreeting, sealedAs } from './handshake.ts'
-import { Link, longestFrame, mostUnread } from './link.ts'
+import {
+  answer,
+  deriveCiphers,
+  greeting,
+  proofOfParent,
+  readGreeting,
+  verifyParent,
+  verifySatellite,
+} from './handshake.ts'
+import { Link, longestFrame, maxUnread } from './link.ts'
 
 const ends = { parent: 1, satellite: 101 }
 const [key, other] = [authkey(new Uint8Array(32).fill(1)), authkey(new Uint8Array(32).fill(2))]
@@ -14,11 +22,11 @@ const answered = answer(key, greeted, new Uint8Array(32).fill(4))
 test('both sides prove that they have the key', () => {
   expect(readGreeting(key, greeted)).toEqual(ends)
   expect(readGreeting(other, greeted)).toBeUndefined()
-  expect(provesSatellite(key, greeted, answered)).toBe(true)
-  expect(provesSatellite(other, greeted, answered)).toBe(false)
-  expect(provesParent(key, greeted, answered, proofOfParent(key, greeted, answered))).toBe(true)
+  expect(verifySatellite(key, greeted, answered)).toBe(true)
+  expect(verifySatellite(other, greeted, answered)).toBe(false)
+  expect(verifyParent(key, greeted, answered, proofOfParent(key, greeted, answered))).toBe(true)
   // What the satellite said is no proof for a parent.
-  expect(provesParent(key, greeted, answered, answered.subarray(32))).toBe(false)
+  expect(verifyParent(key, greeted, answered, answered.subarray(32))).toBe(false)
 })
 
 /** One end of a connection. What it writes is in `sent`; if it is `stuck`, no write completes. */
@@ -27,7 +35,7 @@ function end(side: 'parent' | 'satellite', stuck = false) {
   const write = (bytes: Buffer, _: unknown, done: () => void) => void (sent.push(bytes) && (stuck || done()))
   const socket = Object.assign(new Duplex({ read: () => undefined, write }), { setNoDelay: () => undefined })
   const link = new Link({
-    ...{ socket: socket as unknown as Socket, sealed: sealedAs(side, key, ends, greeted, answered) },
+    ...{ socket: socket as unknown as Socket, ciphers: deriveCiphers(side, key, ends, greeted, answered) },
     ...{ take: bytes => received.push(Buffer.from(bytes).toString()), closed: one => why.push(one) },
   })
   return { link, socket, sent, received, why }
@@ -64,10 +72,10 @@ test.each([
 test('for a peer that does not read little is encrypted, and it is cut off', async () => {
   const { link, socket, why } = end('parent', true)
   const message = new Uint8Array(2 ** 16)
-  for (let sent = 0; sent < mostUnread / 2; sent += message.length) link.send(message)
+  for (let sent = 0; sent < maxUnread / 2; sent += message.length) link.send(message)
   await idle()
   expect([why, socket.writableLength < 2 * message.length]).toEqual([[], true])
-  for (let sent = 0; sent < mostUnread; sent += message.length) link.send(message)
+  for (let sent = 0; sent < maxUnread; sent += message.length) link.send(message)
   await idle()
   expect([why, socket.destroyed]).toEqual([['too slow'], true])
 })

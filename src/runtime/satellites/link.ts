@@ -2,45 +2,45 @@ import type { Socket } from 'node:net'
 import { Inbox } from '../../formats/control-frames.ts'
 import { inSlice, sliceIsOver, type Urgency } from '../host/slices.ts'
 import { overhead, readCounter } from '../ring/envelope-bytes.ts'
-import type { Sealed } from './handshake.ts'
+import type { SessionCiphers } from './handshake.ts'
 
 /** A frame is a length (4 bytes, little endian) and an encrypted message. An empty message is a heartbeat. */
 export const longestFrame = 2 * 2 ** 20
 /** A peer with more than this many bytes unread is disconnected, since the ring must not wait for it. */
-export const mostUnread = 8 * 2 ** 20
+export const maxUnread = 8 * 2 ** 20
 /** The bytes of memory that a queued message takes in addition to its content. */
 const entryCost = 128
 /** About this many bytes are encrypted for one write, and are read ahead of the machine. */
 const chunkSize = 64 * 2 ** 10
 /** A heartbeat is sent after this many milliseconds without a write. */
-const beat = 5_000
+const heartbeatMs = 5_000
 /** The connection is closed after this many milliseconds without data: 15 to 20 s after the peer or the network has failed. */
-const longestSilence = 20_000
+const idleTimeoutMs = 20_000
 /** How many milliseconds `finish` allows for sending the remaining messages. */
-const linger = 2_000
+const lingerMs = 2_000
 const heartbeat = new Uint8Array(0)
 
 /** The reasons why a connection ends. The keys name counters, and the values are for the log. */
-export const breakages = {
+export const closeReasons = {
   closed: 'the other end closed the connection',
   broken: 'the connection was reset or timed out',
-  silent: `nothing has arrived for ${longestSilence / 1000} s`,
+  silent: `nothing has arrived for ${idleTimeoutMs / 1000} s`,
   'too slow': 'the other end does not read what is sent',
   'frame too long': `a frame of over ${longestFrame / 2 ** 20} MiB was announced`,
   'not authentic': 'a frame was changed or replayed',
 } as const
-export type Breakage = keyof typeof breakages
+export type CloseReason = keyof typeof closeReasons
 
 /** The first two frames in each direction attach the satellite, so they have priority. */
 const urgencyAfter = (frames: number): Urgency => (frames < 2 ? 'adoption' : 'traffic')
 
 export interface LinkOptions {
   readonly socket: Socket
-  readonly sealed: Sealed
+  readonly ciphers: SessionCiphers
   /** Overrides `maxUnread`. */
   readonly backlog?: number
   readonly take: (bytes: Uint8Array) => void
-  readonly closed: (why: Breakage) => void
+  readonly closed: (why: CloseReason) => void
 }
 
 /**
@@ -50,8 +50,8 @@ export interface LinkOptions {
 export class Link {
   readonly #options: LinkOptions
   readonly #inbox = new Inbox()
-  readonly #beating = setInterval(() => this.send(heartbeat), beat).unref()
-  readonly #silence = setTimeout(() => this.#end('silent'), longestSilence).unref()
+  readonly #heartbeatTimer = setInterval(() => this.send(heartbeat), heartbeatMs).unref()
+  readonly #idleTimer = setTimeout(() => this.#end('silent'), idleTimeoutMs).unref()
   #phase: 'open' | 'finishing' | 'over' = 'open'
   #outbox: Uint8Array[] = []
   /** The index of the first unsent message in the outbox, and the cost in bytes of all unsent messages. */
@@ -62,7 +62,7 @@ export class Link {
   #sent = 0
   #received = 0
   /** Why the socket closed. Data that arrived before that is still read. */
-  #hungUp: Breakage | undefined
+  #hungUp: CloseReason | undefined
 
   constructor(options: LinkOptions) {
     this.#options = options
@@ -80,7 +80,7 @@ export class Link {
     if (this.#phase !== 'open') return
     this.#outbox.push(bytes)
     this.#waiting += bytes.length + entryCost
-    if (this.#waiting > (this.#options.backlog ?? mostUnread)) this.#end('too slow')
+    if (this.#waiting > (this.#options.backlog ?? maxUnread)) this.#end('too slow')
     else this.#writeSoon()
   }
 
@@ -89,11 +89,11 @@ export class Link {
     if (this.#phase !== 'open') return
     this.#phase = 'finishing'
     this.#stopTimers()
-    setTimeout(() => this.#options.socket.destroy(), linger).unref()
+    setTimeout(() => this.#options.socket.destroy(), lingerMs).unref()
     this.#writeSoon()
   }
 
-  #end(why: Breakage): void {
+  #end(why: CloseReason): void {
     if (this.#phase !== 'open') return
     this.#phase = 'over'
     this.#stopTimers()
@@ -104,8 +104,8 @@ export class Link {
   }
 
   #stopTimers(): void {
-    clearInterval(this.#beating)
-    clearTimeout(this.#silence)
+    clearInterval(this.#heartbeatTimer)
+    clearTimeout(this.#idleTimer)
   }
 
   #writeSoon(): void {
@@ -116,12 +116,12 @@ export class Link {
 
   #write(): void {
     this.#writing = false
-    const { socket, sealed } = this.#options
+    const { socket, ciphers } = this.#options
     if (socket.destroyed) return
     const parts: Uint8Array[] = []
     for (let size = 0; size < chunkSize && this.#next < this.#outbox.length; ) {
       const bytes = this.#outbox[this.#next++] as Uint8Array
-      const content = sealed.out.seal(this.#sent++, bytes)
+      const content = ciphers.out.seal(this.#sent++, bytes)
       const head = Buffer.allocUnsafe(4)
       head.writeUInt32LE(content.byteLength, 0)
       parts.push(head, content)
@@ -129,7 +129,7 @@ export class Link {
       this.#waiting -= bytes.length + entryCost
     }
     if (parts.length > 0) socket.write(Buffer.concat(parts))
-    if (parts.length > 0 && this.#phase === 'open') this.#beating.refresh()
+    if (parts.length > 0 && this.#phase === 'open') this.#heartbeatTimer.refresh()
     if (2 * this.#next >= this.#outbox.length) [this.#outbox, this.#next] = [this.#outbox.slice(this.#next), 0]
     if (this.#outbox.length > 0) this.#writeSoon()
     else if (this.#phase === 'finishing') socket.destroySoon()
@@ -137,13 +137,13 @@ export class Link {
 
   #arrived(chunk: Buffer): void {
     if (this.#phase !== 'open') return
-    this.#silence.refresh()
+    this.#idleTimer.refresh()
     this.#inbox.push(chunk)
     if (this.#inbox.size > chunkSize) this.#options.socket.pause()
     this.#readSoon()
   }
 
-  #hangUp(why: Breakage): void {
+  #hangUp(why: CloseReason): void {
     this.#hungUp ??= why
     this.#readSoon()
   }
@@ -159,7 +159,7 @@ export class Link {
     while (this.#phase === 'open' && this.#readFrame())
       if (sliceIsOver()) {
         // The socket is paused while the inbox is full, so the silence is not the peer's fault.
-        if (this.#inbox.size > chunkSize) this.#silence.refresh()
+        if (this.#inbox.size > chunkSize) this.#idleTimer.refresh()
         this.#readSoon()
         return
       }
@@ -176,7 +176,7 @@ export class Link {
     const content = frame.bytes.subarray(frame.from - 1, frame.to)
     // A dropped, replayed or reordered frame shows as an unexpected sequence number.
     const inOrder = content.length >= overhead && readCounter(content) === this.#received++
-    const opened = inOrder ? this.#options.sealed.into.open(content) : undefined
+    const opened = inOrder ? this.#options.ciphers.into.open(content) : undefined
     if (!opened) this.#end('not authentic')
     else if (opened.byteLength > 0) this.#options.take(opened)
     return true

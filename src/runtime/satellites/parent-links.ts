@@ -6,8 +6,8 @@ import { inSlice } from '../host/slices.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
-import { type Breakage, Link } from './link.ts'
-import { meetSatellite } from './meeting.ts'
+import { type CloseReason, Link } from './link.ts'
+import { authenticateSatellite } from './meeting.ts'
 
 /** The connections of a parent. Sending `Hello` opens one, and sending `Release` closes it; the machine decides both. */
 export interface ParentLinks {
@@ -26,7 +26,7 @@ export interface ParentLinksOptions {
   readonly codecs: { readonly out: MessageCodec; readonly into: MessageCodec }
   readonly deliver: (from: NodeId, message: Named) => void
   /** Called with the reason when a connection breaks, and without one when it cannot be established. */
-  readonly lost: (satellite: NodeId, why?: Breakage) => void
+  readonly lost: (satellite: NodeId, why?: CloseReason) => void
   readonly counters: Counters
 }
 
@@ -37,22 +37,22 @@ export function createParentLinks(options: ParentLinksOptions): ParentLinks {
 
   function open(to: NodeId, first: Named): void {
     drop(to)
-    const mine: Connection = {}
-    connections.set(to, mine)
-    inSlice(() => connections.get(to) === mine && connect(to, mine, first), 'adoption')
+    const connection: Connection = {}
+    connections.set(to, connection)
+    inSlice(() => connections.get(to) === connection && connect(to, connection, first), 'adoption')
   }
 
-  function connect(to: NodeId, mine: Connection, first: Named): void {
-    const closed = (why: string, breakage?: Breakage) => {
-      if (connections.get(to) !== mine) return
+  function connect(to: NodeId, connection: Connection, first: Named): void {
+    const closed = (why: string, closeReason?: CloseReason) => {
+      if (connections.get(to) !== connection) return
       connections.delete(to)
       counters.count(`satellite ${why}`)
-      lost(to, breakage)
+      lost(to, closeReason)
     }
     const take = (bytes: Uint8Array) => {
       const message = codecs.into.decode(bytes)
       if (!message) counters.count('satellite says what is no message')
-      else if (connections.get(to) === mine) deliver(to, message)
+      else if (connections.get(to) === connection) deliver(to, message)
     }
     const listed = satellites().get(to)
     if (!listed) {
@@ -60,13 +60,13 @@ export function createParentLinks(options: ParentLinksOptions): ParentLinks {
       return
     }
     const socket = createConnection({ host: listed.address, port: listed.port })
-    mine.socket = socket
+    connection.socket = socket
     socket.on('error', () => undefined)
-    meetSatellite(socket, key(), { parent: self, satellite: to }, randomBytes(32)).then(
-      ({ sealed }) => {
-        if (connections.get(to) !== mine) return void socket.destroy()
-        mine.link = new Link({ socket, sealed, take, closed: why => closed(why, why) })
-        mine.link.send(codecs.out.encode(first))
+    authenticateSatellite(socket, key(), { parent: self, satellite: to }, randomBytes(32)).then(
+      ({ ciphers }) => {
+        if (connections.get(to) !== connection) return void socket.destroy()
+        connection.link = new Link({ socket, ciphers, take, closed: why => closed(why, why) })
+        connection.link.send(codecs.out.encode(first))
       },
       ({ message }: Error) => inSlice(() => closed(message === 'not authentic' ? message : 'not reached')),
     )

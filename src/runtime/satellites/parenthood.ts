@@ -15,7 +15,7 @@ import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
 import type { Counters } from '../ring/counters.ts'
 import { codecOf } from './codec.ts'
-import { breakages } from './link.ts'
+import { closeReasons } from './link.ts'
 import type { Listing } from './listing.ts'
 import { parentMetrics } from './metrics.ts'
 import { createParentLinks, type ParentLinks } from './parent-links.ts'
@@ -67,7 +67,7 @@ export function parentService(node: Node, parenthood: Parenthood, ports: ParentP
     codecs: { out: codecOf(parenthood.satellite), into: codecOf(receiverIn(node.stack, parentEnd)) },
     deliver: (from, message) => void host()?.deliver(from, message),
     lost: (peer: NodeId, why) => {
-      if (why && state().open.has(peer)) log('disconnected', `satellite ${peer} is disconnected: ${breakages[why]}`)
+      if (why && state().open.has(peer)) log('disconnected', `satellite ${peer} is disconnected: ${closeReasons[why]}`)
       host()?.hear(rec({ kind: 'Lost', peer }))
     },
   })

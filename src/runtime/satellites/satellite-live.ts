@@ -97,7 +97,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
       deliver: (from, message) => void host?.deliver(from, message),
       ...(!runsResources(node) && { unknown: enquiryWarning(log) }),
       lost: (peer, why) => {
-        follower.broke(peer, why)
+        follower.connectionLost(peer, why)
         host?.hear(rec({ kind: 'Lost', peer }))
       },
     })
@@ -133,7 +133,7 @@ function leaveService(host: ServedHost, follower: Follower): Service {
     hears: kind => (kind === 'ParentLeft' ? () => left?.() : undefined),
     shutdown: hurried => {
       const leaving = new Promise<void>(resolve => (left = resolve))
-      follower.leaves()
+      follower.markLeaving()
       host.hear(rec({ kind: 'LeaveParent' }))
       return Promise.race([leaving, hurried])
     },
@@ -144,7 +144,7 @@ function clientServices(daemon: Assembly, host: ServedHost, follower: Follower, 
   const { hear, node } = host
   const groups = createGroups({ hear, tell: daemon.tell, deliver: daemon.deliver })
   const requests = answering(['join', 'leave', 'send'], (request, client) => {
-    if (request.do !== 'leave') follower.has(client)
+    if (request.do !== 'leave') follower.addClient(client)
     return groups.ask(client, request)
   })
   const members = (): NodeId[] => follower.quorum().members.map(one => one.node)

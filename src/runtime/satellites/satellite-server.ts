@@ -5,11 +5,11 @@ import { countGarbage, countRequest } from '../host/garbage.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
-import { type Breakage, Link } from './link.ts'
-import { meetParent } from './meeting.ts'
+import { type CloseReason, Link } from './link.ts'
+import { authenticateParent } from './meeting.ts'
 
 /** The limit on unauthenticated connections. Beyond it the oldest is closed, so that they cannot lock a parent out. */
-export const mostStrangers = 128
+export const maxUnauthenticated = 128
 /** A satellite sends libcpg's largest message, of 16 MiB, in one step. */
 const backlog = 24 * 2 ** 20
 
@@ -30,7 +30,7 @@ export interface SatelliteServerOptions {
   readonly deliver: (from: NodeId, message: Named) => void
   /** Called with an authentic frame that is not a message of this satellite's machines. */
   readonly unknown?: (bytes: Uint8Array) => void
-  readonly lost: (parent: NodeId, why: Breakage) => void
+  readonly lost: (parent: NodeId, why: CloseReason) => void
   readonly counters: Counters
 }
 
@@ -39,13 +39,13 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
   const { self, address, port, key, codecs, deliver, lost, counters } = options
   /** The latest connection of each parent. */
   const links = new Map<NodeId, Link>()
-  const strangers = new Set<Socket>()
+  const unauthenticated = new Set<Socket>()
 
-  async function meet(socket: Socket): Promise<void> {
-    const { parent, sealed } = await meetParent(socket, key(), self, randomBytes(32))
+  async function accept(socket: Socket): Promise<void> {
+    const { parent, ciphers } = await authenticateParent(socket, key(), self, randomBytes(32))
     links.get(parent)?.finish()
     const link: Link = new Link({
-      ...{ socket, sealed, backlog },
+      ...{ socket, ciphers, backlog },
       take: bytes => {
         const message = codecs.into.decode(bytes)
         if (!message) {
@@ -67,13 +67,13 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
   const server = createServer(socket => {
     countRequest()
     socket.on('error', () => undefined)
-    const [oldest] = strangers.size < mostStrangers ? [] : strangers
-    if (oldest && strangers.delete(oldest)) oldest.destroy()
-    strangers.add(socket)
-    meet(socket)
-      .catch((error: Error) => counters.count(`stranger: ${strangers.has(socket) ? error.message : 'displaced'}`))
+    const [oldest] = unauthenticated.size < maxUnauthenticated ? [] : unauthenticated
+    if (oldest && unauthenticated.delete(oldest)) oldest.destroy()
+    unauthenticated.add(socket)
+    accept(socket)
+      .catch((error: Error) => counters.count(`stranger: ${unauthenticated.has(socket) ? error.message : 'displaced'}`))
       .finally(() => {
-        strangers.delete(socket)
+        unauthenticated.delete(socket)
         countGarbage(socket.bytesRead)
       })
   })
@@ -91,7 +91,7 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
     close: () => {
       for (const link of links.values()) link.finish()
       links.clear()
-      for (const socket of strangers) socket.destroy()
+      for (const socket of unauthenticated) socket.destroy()
       return new Promise(resolve => server.close(() => resolve()))
     },
   }

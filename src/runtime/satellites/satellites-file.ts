@@ -23,7 +23,7 @@ export interface SatellitesFile {
 /** One `FILE:LINE:COLUMN: message` for each error. */
 export type Mistakes = { readonly wrong: readonly string[] }
 
-const largest = 2 ** 20
+const maxFileSize = 2 ** 20
 const highestId = 0xffff_ffff
 
 /** The satellites in the section `satellites` of a corosync.conf; none if it has no such section. */
@@ -41,7 +41,7 @@ export function satellitesIn({ file, totem, nodes: ring, satellites }: CorosyncC
 /** Only a corosync.conf has sections. An unreadable file counts as a satellites file, whose reader reports the error. */
 export function isCorosyncConf(file: string): boolean {
   try {
-    return statSync(file).size <= 4 * largest && /^[ \t]*\w+[ \t:]*\{/m.test(readFileSync(file, 'latin1'))
+    return statSync(file).size <= 4 * maxFileSize && /^[ \t]*\w+[ \t:]*\{/m.test(readFileSync(file, 'latin1'))
   } catch {
     return false
   }
@@ -50,7 +50,7 @@ export function isCorosyncConf(file: string): boolean {
 export function readSatellitesFile(file: string): SatellitesFile | Mistakes {
   let text: string
   try {
-    if (statSync(file).size > largest) return { wrong: [`${file}: a satellites file must not exceed ${largest} bytes`] }
+    if (statSync(file).size > maxFileSize) return { wrong: [`${file}: a satellites file must not exceed ${maxFileSize} bytes`] }
     text = readFileSync(file, 'utf8')
   } catch (error) {
     return { wrong: [`${file}: cannot be read: ${(error as Error).message}`] }
@@ -66,7 +66,7 @@ interface Word {
 export function parseSatellites(text: string, file: string): SatellitesFile | Mistakes {
   const wrong: string[] = []
   const satellites = new Map<NodeId, SatelliteConf>()
-  const places = new Map<string, number>()
+  const endpoints = new Map<string, number>()
   let key: string | undefined
   for (const [i, raw] of text.split('\n').entries()) {
     const line = i + 1
@@ -83,13 +83,13 @@ export function parseSatellites(text: string, file: string): SatellitesFile | Mi
     } else if (first.text === 'satellite') {
       const made = satelliteOf(first, rest, line, refuse)
       if (!made) continue
-      const place = `${made.address} ${made.port}`
-      const [same, taken] = [satellites.get(made.id), places.get(place)]
+      const endpoint = `${made.address} ${made.port}`
+      const [same, taken] = [satellites.get(made.id), endpoints.get(endpoint)]
       if (same) refuse(rest[0] as Word, `satellite ${made.id} is already defined on line ${same.line}`)
       else if (taken !== undefined) refuse(rest[1] as Word, `satellite ${taken} already uses this address`)
       else {
         satellites.set(made.id, made)
-        places.set(place, made.id)
+        endpoints.set(endpoint, made.id)
       }
     } else refuse(first, `expected key or satellite, found ${JSON.stringify(first.text.slice(0, 40))}`)
   }
@@ -113,10 +113,10 @@ function satelliteOf(
   if (bad) return void refuse(bad, `an id must be an integer from 1 to ${highestId}, not ${JSON.stringify(bad.text)}`)
   const twice = parents.find((word, i) => parents.findIndex(one => idOf(one) === idOf(word)) < i)
   if (twice) return void refuse(twice, `duplicate parent ${twice.text}`)
-  const place = placeOf(at.text)
-  if (!place)
+  const endpoint = parseEndpoint(at.text)
+  if (!endpoint)
     return void refuse(at, `${JSON.stringify(at.text)} is not an address and port, as in 10.0.1.1:5420 or [::1]:5420`)
-  return { id: Number(id.text), ...place, parents: parents.map(word => Number(word.text)), line }
+  return { id: Number(id.text), ...endpoint, parents: parents.map(word => Number(word.text)), line }
 }
 
 function idOf({ text }: Word): NodeId | undefined {
@@ -124,7 +124,7 @@ function idOf({ text }: Word): NodeId | undefined {
   return id >= 1 && id <= highestId ? id : undefined
 }
 
-function placeOf(text: string): { readonly address: string; readonly port: number } | undefined {
+function parseEndpoint(text: string): { readonly address: string; readonly port: number } | undefined {
   const [, six, four, digits] = /^(?:\[([^\]]*)\]|([^:]*)):([0-9]{1,5})$/.exec(text) ?? []
   const port = Number(digits)
   if (!(port >= 1 && port <= 65_535) || isIP(six ?? four ?? '') !== (six === undefined ? 4 : 6)) return undefined
@@ -133,8 +133,8 @@ function placeOf(text: string): { readonly address: string; readonly port: numbe
 
 /** Splits a line into words with their columns, ignoring a `#` comment. */
 function wordsOf(line: string): Word[] {
-  const said = line.replace(/#.*/, '')
-  return [...said.matchAll(/\S+/g)].map(found => ({ text: found[0], column: found.index + 1 }))
+  const code = line.replace(/#.*/, '')
+  return [...code.matchAll(/\S+/g)].map(found => ({ text: found[0], column: found.index + 1 }))
 }
 
 /** Returns an error for each satellite that has the id of a ring node, or a parent that is not a ring node. */
@@ -145,12 +145,12 @@ export function againstRing(
 ): readonly string[] {
   const ring = new Set(nodes)
   return [...satellites.values()].flatMap(({ id, parents, line }) => {
-    const stranger = parents.find(parent => !ring.has(parent))
+    const unknownParent = parents.find(parent => !ring.has(parent))
     return [
       ...(ring.has(id)
         ? [`${file}:${line}: satellite ${id} is a node of ${conf}; satellites and ring nodes need distinct ids`]
         : []),
-      ...(stranger === undefined ? [] : [`${file}:${line}: parent ${stranger} is not a node of ${conf}`]),
+      ...(unknownParent === undefined ? [] : [`${file}:${line}: parent ${unknownParent} is not a node of ${conf}`]),
     ]
   })
 }

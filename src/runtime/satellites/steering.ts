@@ -10,15 +10,15 @@ import type { Host } from '../host/host.ts'
 export function steeringService(hear: Host['hear'], log: Log, nameOf: (id: NodeId) => string | undefined): Service {
   const open = new Map<number, (answered: SatellitesSteered) => void>()
   let requests = 0
-  const called = (what: string, id: NodeId) => nameOf(id) ?? `${what} ${id}`
+  const displayName = (description: string, id: NodeId) => nameOf(id) ?? `${description} ${id}`
 
-  function steer(what: string, steering: Readonly<Record<string, string | number>>): Promise<Json> {
+  function steer(description: string, steering: Readonly<Record<string, string | number>>): Promise<Json> {
     return new Promise(resolve => {
       const request = ++requests
       open.set(request, ({ moving, refusal }) => {
         const partly = moving.size > 0 ? `; ${moving.size} of them move` : ''
-        log('satellites', `${what}: ${refusal === null ? `${moving.size} satellites move` : `${refusal}${partly}`}`)
-        resolve(refusal === null ? { moving: [...moving] } : { error: `cannot ${what}: ${refusal}${partly}` })
+        log('satellites', `${description}: ${refusal === null ? `${moving.size} satellites move` : `${refusal}${partly}`}`)
+        resolve(refusal === null ? { moving: [...moving] } : { error: `cannot ${description}: ${refusal}${partly}` })
       })
       hear(rec({ kind: 'SteerSatellites', request, steering: rec(steering) }))
     })
@@ -34,13 +34,13 @@ export function steeringService(hear: Host['hear'], log: Log, nameOf: (id: NodeI
     hears: kind => (kind === 'SatellitesSteered' ? answered : undefined),
     requests: {
       'satellites-move': ({ satellite, parent }) =>
-        steer(`move ${called('satellite', satellite)} to ${called('node', parent)}`, {
+        steer(`move ${displayName('satellite', satellite)} to ${displayName('node', parent)}`, {
           kind: 'MoveSatellite',
           satellite,
           parent,
         }),
       'satellites-drain': ({ parent, on }) =>
-        steer(`${on ? 'drain' : 'undrain'} ${called('node', parent)}`, {
+        steer(`${on ? 'drain' : 'undrain'} ${displayName('node', parent)}`, {
           kind: on ? 'DrainParent' : 'UndrainParent',
           parent,
         }),

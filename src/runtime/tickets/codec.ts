@@ -3,7 +3,7 @@ import { rec } from '../../core/value.ts'
 import type { Codec } from '../ring/codec.ts'
 import { stampClock } from './codec-clock.ts'
 import { fromDatagram, toDatagram } from './messages.ts'
-import { decodeDatagram, encodeDatagram, outOfTime, stampAt } from './wire.ts'
+import { decodeDatagram, encodeDatagram, staleTimestamp, stampAt } from './wire.ts'
 
 export interface TicketCodecOptions {
   readonly members: ReadonlySet<NodeId>
@@ -41,7 +41,7 @@ export function ticketCodec(options: TicketCodecOptions): Codec {
       const { message, stamp } = read
       if (!members.has(message.from)) return { refused: 'its sender is no member', at: 20 }
       if (!tickets.has(message.ticket)) return { refused: 'no such ticket', at: 48 }
-      if (key && !clock.accepts(stamp.seconds)) return { refused: outOfTime, at: 4 }
+      if (key && !clock.accepts(stamp.seconds)) return { refused: staleTimestamp, at: 4 }
       const made = fromDatagram(message, members, fractions)
       return 'refused' in made
         ? { refused: String(made.refused), at: 28 }

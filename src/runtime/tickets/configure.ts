@@ -4,10 +4,10 @@ import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
 
-export type Keeping = 'Booth' | 'Registry'
+export type ProtocolMode = 'Booth' | 'Registry'
 
 export interface Mode {
-  readonly keeps: Keeping
+  readonly keeps: ProtocolMode
   /** The member has a cluster to write to. */
   readonly reports: boolean
   /** That cluster reports its membership. */

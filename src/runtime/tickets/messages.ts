@@ -31,36 +31,36 @@ function keyOf<T extends string>(table: Readonly<Record<T, string>>, value: stri
 
 /** Converts a message to booth's fields. With `fractions`, times are in milliseconds, else in seconds; all members must agree on that. */
 export function toDatagram(message: Named, self: NodeId, ticket: string, fractions: boolean): Datagram {
-  const said = message as Fields
+  const fields = message as Fields
   const kind = message.kind as keyof typeof commands
-  const owner = ['RequestVote', 'Heartbeat', 'Update'].includes(kind) ? self : said.leader
+  const owner = ['RequestVote', 'Heartbeat', 'Update'].includes(kind) ? self : fields.leader
   const request = {
-    ...{ MyIndex: 'Stat', VoteFor: said.leader === null ? '' : 'RVot', Rejected: 'RVot' },
-    Ack: requests[said.request as keyof typeof requests],
+    ...{ MyIndex: 'Stat', VoteFor: fields.leader === null ? '' : 'RVot', Rejected: 'RVot' },
+    Ack: requests[fields.request as keyof typeof requests],
   }
   const { offer } = message as { readonly offer?: Offer | null }
-  const own = {
+  const extensions = {
     ...(offer && {
       result: `${offer.failback ? 'F' : 'B'}${String(Math.min(999, offer.nodes)).padStart(3, '0')}`,
       validFor: offer.value,
     }),
-    ...(typeof said.lastOwned === 'number' &&
+    ...(typeof fields.lastOwned === 'number' &&
       (kind === 'MyIndex'
-        ? { reason: wasOwned, validFor: Math.min(noOne, said.lastOwned) }
-        : { options: Math.min(noOne, said.lastOwned + ownedOffset) })),
-    ...(said.command !== undefined && { request: forwarded[said.command as keyof typeof forwarded] }),
-    ...(said.progress !== undefined && { result: progresses[said.progress as keyof typeof progresses] }),
+        ? { reason: wasOwned, validFor: Math.min(noOne, fields.lastOwned) }
+        : { options: Math.min(noOne, fields.lastOwned + ownedOffset) })),
+    ...(fields.command !== undefined && { request: forwarded[fields.command as keyof typeof forwarded] }),
+    ...(fields.progress !== undefined && { result: progresses[fields.progress as keyof typeof progresses] }),
   }
-  const valid = Number(said.validFor ?? 0)
+  const valid = Number(fields.validFor ?? 0)
   return {
     ...{ from: self, cmd: commands[kind], ticket, leader: (owner as number | null | undefined) ?? noOne },
     request: request[kind as keyof typeof request] ?? '',
-    options: Number(said.round ?? said.drained ?? said.vacant ?? 0),
-    reason: kind === 'Revoke' ? 'Admn' : said.blank ? blank : (reasons[said.reason as keyof typeof reasons] ?? ''),
-    result: refusals[said.result as keyof typeof refusals] ?? '',
-    term: Math.min(noOne, Math.max(0, Number(said.term ?? 0))),
+    options: Number(fields.round ?? fields.drained ?? fields.vacant ?? 0),
+    reason: kind === 'Revoke' ? 'Admn' : fields.blank ? blank : (reasons[fields.reason as keyof typeof reasons] ?? ''),
+    result: refusals[fields.result as keyof typeof refusals] ?? '',
+    term: Math.min(noOne, Math.max(0, Number(fields.term ?? 0))),
     validFor: fractions ? valid : Math.floor(valid / 1000),
-    ...own,
+    ...extensions,
   }
 }
 
@@ -105,15 +105,15 @@ export function fromDatagram(
     case 'Revoke':
       return rec({ kind: 'Revoke', term, drained: options === 1 })
     case 'Ack': {
-      const what = keyOf(requests, request)
-      return what
-        ? rec({ kind: 'Ack', request: what, leader, term, round: options, blank: reason === blank, offer })
+      const acknowledged = keyOf(requests, request)
+      return acknowledged
+        ? rec({ kind: 'Ack', request: acknowledged, leader, term, round: options, blank: reason === blank, offer })
         : { refused: 'it answers nothing' }
     }
     case 'Rejected': {
-      const why = keyOf(refusals, result)
-      return why
-        ? rec({ kind: 'Rejected', result: why, leader, term, validFor })
+      const refusal = keyOf(refusals, result)
+      return refusal
+        ? rec({ kind: 'Rejected', result: refusal, leader, term, validFor })
         : { refused: 'it rejects for no reason' }
     }
     default:

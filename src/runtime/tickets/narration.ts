@@ -8,7 +8,7 @@ import { absenceTexts } from './cib-calls.ts'
 import { viewOf } from './view.ts'
 
 /** Logs what happens to one ticket, and why. */
-export interface Narration {
+export interface TicketLog {
   readonly observe: (step: NodeStep) => void
   readonly write: (state: Grant['state'], term: number) => void
   /** Records the end of the handler, with the cause if it failed. */
@@ -19,10 +19,10 @@ export interface Narration {
   readonly obstacle: () => string | null
 }
 
-export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log): Narration {
+export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log: Log): TicketLog {
   let handlerFailure: string | undefined
   let obstacle: string | null = null
-  let [rivals, written, awaited, kept] = ['', '', '', '']
+  let [lastOwners, lastWrite, lastAwaited, lastExitBlocker] = ['', '', '', '']
 
   function obstacleText(one: Obstacle): string {
     switch (one.kind) {
@@ -54,19 +54,19 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
   function logWaiting(): void {
     const { unanswered, leaving, writer } = viewOf(host)
     const sites = unanswered.map(nameOf).join(' and ')
-    if (sites !== '' && sites !== awaited)
+    if (sites !== '' && sites !== lastAwaited)
       log(
         'ticket',
         `the grant waits for ${sites}, which may still own the ticket: until that member answers and its cluster has reported the resources stopped, or for expire + acquire-after`,
       )
-    awaited = sites
+    lastAwaited = sites
     const cause = leaving && writer.absence ? absenceTexts[writer.absence] : ''
-    if (cause !== '' && cause !== kept)
+    if (cause !== '' && cause !== lastExitBlocker)
       log(
         'ticket',
         `this member keeps the ticket and does not exit: ${cause}. Start the node again. After a second SIGTERM, another site may start them too`,
       )
-    kept = cause
+    lastExitBlocker = cause
   }
 
   return {
@@ -91,16 +91,16 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
       }
       const text = `${texts[state]}, term ${term}`
       // A lease renewal repeats the same write, and would flood the log.
-      if (text !== written) log('ticket', text)
-      written = text
+      if (text !== lastWrite) log('ticket', text)
+      lastWrite = text
     },
     handled: failure => {
       handlerFailure = failure
     },
     severalOwners: owners => {
       const now = owners.map(nameOf).join(' and ')
-      if (now !== rivals) log('ticket', `WARNING: this manual ticket is granted to ${now}; revoke it at one of them`)
-      rivals = now
+      if (now !== lastOwners) log('ticket', `WARNING: this manual ticket is granted to ${now}; revoke it at one of them`)
+      lastOwners = now
     },
   }
 }

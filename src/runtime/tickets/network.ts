@@ -47,7 +47,7 @@ export interface Network {
 export async function openNetwork(daemon: Assembly, options: NetworkOptions): Promise<Network> {
   const none = { sent: 0, received: 0, malformed: 0, unauthenticated: 0, invalid: 0, lastReceived: 0 }
   const traffic = new Map([...options.addresses.keys()].map(id => [id, { ...none }]))
-  const udp: UdpOptions = { ...options, blockUnlisted: true, codec: counting(options, traffic, daemon) }
+  const udp: UdpOptions = { ...options, blockUnlisted: true, codec: countingCodec(options, traffic, daemon) }
   const network = options.tls
     ? await overTls(udp, options.tls, daemon)
     : { transport: await daemon.system.openUdp(udp) }
@@ -74,8 +74,8 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
       links.send(end.owners.get(address) as NodeId, 'ticket', bytes)
       left(null)
     },
-    listen: hear => {
-      receivers.ticket = (from, bytes) => hear(bytes, addresses.get(from) as string)
+    listen: onDatagram => {
+      receivers.ticket = (from, bytes) => onDatagram(bytes, addresses.get(from) as string)
     },
     close: () => links.close(),
   }
@@ -102,7 +102,7 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
   }
 }
 
-function counting({ codec, addresses }: NetworkOptions, traffic: Map<NodeId, PeerTraffic>, daemon: Assembly): Codec {
+function countingCodec({ codec, addresses }: NetworkOptions, traffic: Map<NodeId, PeerTraffic>, daemon: Assembly): Codec {
   const { clock } = daemon.system
   const warn = sparing(text => daemon.log('dropped', text), clock)
   return {

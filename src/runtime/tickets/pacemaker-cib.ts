@@ -16,7 +16,7 @@ export interface PacemakerOptions {
 }
 
 /** Pacemaker ignores `expires`. This script outlives the member, and revokes the ticket unless the CIB has another lease by then. */
-const expiry = `sleep "$3"
+const expiryScript = `sleep "$3"
 for attempt in $(seq 600); do
   if now=$("$1" -t "$2" -G expires -d none); then
     [ "$now" != "$4" ] || "$1" -t "$2" -r --force && exit
@@ -28,23 +28,23 @@ done`
 export function pacemakerCib(command: string, { name, expiring, clock }: PacemakerOptions): Cib {
   const tool = (program: string, ...args: string[]): Promise<string> =>
     outputOf(path.join(path.dirname(command), program), args)
-  const guards = new Set<{ readonly ticket: string; readonly expires: number; readonly child: ChildProcess }>()
+  const expiryProcesses = new Set<{ readonly ticket: string; readonly expires: number; readonly child: ChildProcess }>()
 
-  function guard(ticket: string, { until, expires }: Grant): void {
-    if ([...guards].some(one => one.ticket === ticket && one.expires === expires)) return
+  function startExpiry(ticket: string, { until, expires }: Grant): void {
+    if ([...expiryProcesses].some(one => one.ticket === ticket && one.expires === expires)) return
     const seconds = (Math.max(0, until - clock.now()) / 1000).toFixed(3)
-    const args = ['-c', expiry, 'ticket-expiry', command, ticket, seconds, String(expires)]
+    const args = ['-c', expiryScript, 'ticket-expiry', command, ticket, seconds, String(expires)]
     const one = { ticket, expires, child: spawn('/bin/sh', args, { detached: true, stdio: 'ignore' }) }
-    for (const event of ['exit', 'error']) one.child.on(event, () => guards.delete(one))
+    for (const event of ['exit', 'error']) one.child.on(event, () => expiryProcesses.delete(one))
     if (one.child.pid === undefined) throw new Error('the process that expires the ticket cannot be started')
     one.child.unref()
-    guards.add(one)
+    expiryProcesses.add(one)
   }
 
-  function dismiss(ticket: string, { state, expires }: Grant): void {
-    for (const one of guards) {
+  function cancelExpiry(ticket: string, { state, expires }: Grant): void {
+    for (const one of expiryProcesses) {
       if (one.ticket !== ticket || (state !== 'revoked' && one.expires === expires)) continue
-      guards.delete(one)
+      expiryProcesses.delete(one)
       process.kill(-(one.child.pid as number))
     }
   }
@@ -69,11 +69,11 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
       const before = await queryTicket(command, ticket)
       const flags = flagsOf(grant, before)
       if (grant.state !== 'revoked' && grant.until <= clock.now()) throw new Error('the lease has expired')
-      if (expiring && grant.state !== 'revoked' && Number.isFinite(grant.until)) guard(ticket, grant)
+      if (expiring && grant.state !== 'revoked' && Number.isFinite(grant.until)) startExpiry(ticket, grant)
       // Even a write that changes nothing can abort the transition, so that the DC is never idle.
       if (flags.length > 0 || before.expires !== String(grant.expires))
         await outputOf(command, ['-t', ticket, ...flags, ...attributesOf(grant, name)])
-      dismiss(ticket, grant)
+      cancelExpiry(ticket, grant)
       const state = grant.awaited ? await dcState() : ''
       const stopped =
         statusIsComplete(state) && (await status()).hasStopped(await tool('cibadmin', '--query'), ticket, clock.wall())

@@ -31,14 +31,14 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   let [queue, queued]: [Promise<string | undefined>, boolean] = [Promise.resolve(undefined), false]
   let failure: string | undefined
 
-  function tell(found: Survey | undefined): void {
+  function reportSurvey(found: Survey | undefined): void {
     for (const [ticket, host] of hosts) {
       const shutdown = found ? null : (cib().shutdown?.(ticket) ?? null)
       host.hear(rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null, shutdown }))
     }
   }
 
-  async function look(): Promise<string | undefined> {
+  async function runSurvey(): Promise<string | undefined> {
     queued = false
     // An election waits for its answer, even if `--cib` has meanwhile become a command that gives none.
     const asked = [...hosts.values()].some(one => viewOf(one).candidacy.surveying)
@@ -47,14 +47,14 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     let why: string | undefined
     try {
       found = await survey()
-      tell(found)
+      reportSurvey(found)
       for (const [ticket, host] of floating ? hosts : []) {
         const [name, view] = [propertyOf(ticket), viewOf(host)]
         const text = printSettings(view)
         if (view.candidacy.principal && text !== (found.properties[name] ?? '{}')) await cib().store?.(name, text)
       }
     } catch (error) {
-      if (!found) tell(undefined)
+      if (!found) reportSurvey(undefined)
       why = (error as Error).message
     }
     if (why !== failure) daemon.log('site', why ? `the cluster does not answer: ${why}` : 'the cluster answers again')
@@ -63,7 +63,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   }
 
   function refresh(): Promise<string | undefined> {
-    if (!queued) queue = queue.then(look)
+    if (!queued) queue = queue.then(runSurvey)
     queued = true
     return queue
   }

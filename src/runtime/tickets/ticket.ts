@@ -6,7 +6,7 @@ import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import type { Cib } from './cib.ts'
 import { absenceTexts, cibCalls } from './cib-calls.ts'
-import { narration } from './narration.ts'
+import { createTicketLog } from './narration.ts'
 import type { Site } from './site.ts'
 import { type TicketView, viewOf } from './view.ts'
 
@@ -79,7 +79,7 @@ export interface Ticket {
 /** After this long a revoke answers `Revoking`, and continues. */
 const revokeMs = 60_000
 /** The attributes have to fit into a cluster property. */
-export const mostAttributes = 128
+export const maxAttributes = 128
 const obstacles = ['NoBid', 'NoQuorum', 'HandlerFailed', 'PrerequisiteFailed']
 
 /** Connects the machines of one ticket to the site's CIB, to its handler and to operators. */
@@ -93,7 +93,7 @@ export function serveTicket(
   const view = (): TicketView => viewOf(host)
   const nameOf = (id: NodeId): string => options.addresses.get(id) ?? String(id)
   const log = (event: string, text: string): void => daemon.log(event, `${ticket}: ${text}`)
-  const story = narration(host, nameOf, log)
+  const ticketLog = createTicketLog(host, nameOf, log)
   const waiting = new Set<(answer?: Answer) => void>()
   let exit: (() => void) | undefined
   let running: AbortController | undefined
@@ -102,16 +102,16 @@ export function serveTicket(
   let begin = (): void => undefined
   const ready = new Promise<void>(resolve => (begin = resolve))
 
-  function endOf(timer: string): number | null {
+  function deadlineOf(timer: string): number | null {
     const left = view().manual ? undefined : host.left(0, rec({ kind: timer }))
     return left === undefined ? null : Math.floor(clock.wall() + left)
   }
 
   async function runHandler({ run }: RunSignal): Promise<void> {
     running = new AbortController()
-    const expires = Math.floor((endOf('expires') ?? 0) / 1000)
+    const expires = Math.floor((deadlineOf('expires') ?? 0) / 1000)
     const failure = await options.handler?.({ ticket, expires, signal: running.signal })
-    story.handled(failure)
+    ticketLog.handled(failure)
     host.hear(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }))
   }
 
@@ -120,14 +120,14 @@ export function serveTicket(
   }
 
   const handlers: Readonly<Record<string, (signal: never) => void>> = {
-    WriteTicket: (signal: WriteTicket) => story.write(signal.granted ? 'granted' : 'revoked', signal.term),
-    DrainTicket: (signal: DrainTicket) => story.write('standby', signal.term),
+    WriteTicket: (signal: WriteTicket) => ticketLog.write(signal.granted ? 'granted' : 'revoked', signal.term),
+    DrainTicket: (signal: DrainTicket) => ticketLog.write('standby', signal.term),
     Answered: ({ result }: Answered) =>
       answer({ result: result.kind, ...(result.kind === 'Redirect' && { owner: nameOf(result.owner) }) }),
-    Declined: ({ obstacle }: Declined) => answer({ result: obstacle.kind, cause: story.obstacleText(obstacle) }),
+    Declined: ({ obstacle }: Declined) => answer({ result: obstacle.kind, cause: ticketLog.obstacleText(obstacle) }),
     RevokeCompleted: () => answer({ result: 'Revoked' }),
     HandedOver: () => answer({ result: 'Released' }),
-    SeveralOwners: ({ owners }: SeveralOwners) => story.severalOwners(owners.items),
+    SeveralOwners: ({ owners }: SeveralOwners) => ticketLog.severalOwners(owners.items),
     RunHandler: (signal: RunSignal) => void runHandler(signal),
     KillHandler: () => running?.abort(),
     MayExit: () => (mayExit = true),
@@ -137,7 +137,7 @@ export function serveTicket(
       hears: kind => handlers[kind] as ((signal: Named) => void) | undefined,
       observe: step => {
         begin()
-        story.observe(step)
+        ticketLog.observe(step)
         // The last revocation has to reach the CIB, which `close` then waits for.
         if (mayExit && !view().writer.pending) exit?.()
       },
@@ -155,12 +155,12 @@ export function serveTicket(
     .catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`))
 
   async function importAttributes(): Promise<void> {
-    for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, mostAttributes) ?? [])
+    for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, maxAttributes) ?? [])
       if (!view().candidacy.attributes.has(name)) host.hear(rec({ kind: 'SetAttribute', name, value }))
   }
 
   /** Sends an operator's command. Resolves with the first `final` result, or with `interim` after `ms`; other results are ignored. */
-  function operate(signal: Named, final: readonly string[], interim: string, ms: number): Promise<Answer> {
+  function sendCommand(signal: Named, final: readonly string[], interim: string, ms: number): Promise<Answer> {
     return new Promise(resolve => {
       const take = (given?: Answer): void => {
         if (given && !final.includes(given.result)) return
@@ -208,8 +208,8 @@ export function serveTicket(
     const { bid } = candidacy
     return {
       ...{ ticket, leader, term, granted, state: phase, releasing: revoking || leaving || releasing, manual, revoked },
-      ...{ expires: endOf('expires'), pendingUntil: phase === 'Leader' && !granted ? endOf('commit') : null },
-      ...{ committed: granted && (!options.cib || writer.committed), otherOwners, obstacle: story.obstacle() },
+      ...{ expires: deadlineOf('expires'), pendingUntil: phase === 'Leader' && !granted ? deadlineOf('commit') : null },
+      ...{ committed: granted && (!options.cib || writer.committed), otherOwners, obstacle: ticketLog.obstacle() },
       bid: bid && { value: bid.value, failback: bid.failback },
       awaitedSites: unanswered.map(nameOf),
       nodeDown: phase === 'Leader' && writer.absence ? absenceTexts[writer.absence] : null,
@@ -220,22 +220,22 @@ export function serveTicket(
   return {
     status,
     grant: immediate =>
-      operate(rec({ kind: 'GrantTicket', immediate }), granting, 'More', options.patience).then(whenStored),
+      sendCommand(rec({ kind: 'GrantTicket', immediate }), granting, 'More', options.patience).then(whenStored),
     revoke: async () => {
       const final = ['Revoked', 'Idle', 'Redirect', 'NoQuorum']
-      const given = await operate(rec({ kind: 'RevokeTicket' }), final, 'Revoking', revokeMs)
+      const given = await sendCommand(rec({ kind: 'RevokeTicket' }), final, 'Revoking', revokeMs)
       if (given.result !== 'Revoked') return given
       // The revoke of an automatic ticket need not be stored first, since a majority of members knows of it.
       return view().manual ? whenStored({ result: 'Success' }) : { result: 'Success' }
     },
     release: () =>
-      operate(rec({ kind: 'ReleaseTicket' }), ['Released', 'Idle', 'Redirect', 'NoTaker'], 'Releasing', revokeMs),
+      sendCommand(rec({ kind: 'ReleaseTicket' }), ['Released', 'Idle', 'Redirect', 'NoTaker'], 'Releasing', revokeMs),
     setBid: bid => set(rec({ kind: 'SetBid', bid: bid ? rec({ ...bid }) : null })),
     attributes: () => new Map(view().candidacy.attributes),
     setAttribute: async (name, value) => {
       const { attributes } = view().candidacy
-      if (value !== undefined && attributes.size >= mostAttributes && !attributes.has(name))
-        throw new Error(`${ticket} has ${mostAttributes} attributes already`)
+      if (value !== undefined && attributes.size >= maxAttributes && !attributes.has(name))
+        throw new Error(`${ticket} has ${maxAttributes} attributes already`)
       const done = await set(rec({ kind: 'SetAttribute', name, value: value ?? null }))
       await options
         .cib?.()

@@ -38,7 +38,7 @@ export const sizes = { header: 48, ticket: 76, name: 64, mac: 28 } as const
 const [magic, version, sha1] = [0x5f1b_a08c, 0x0001_0003, 2]
 
 // Reasons for dropping a message are also the names of counters in `muster status --json`.
-export const outOfTime = 'too old, or clocks differ'
+export const staleTimestamp = 'too old, or clocks differ'
 const wrongSize = 'no ticket message by its size'
 const faults: Readonly<Record<string, readonly ['malformed' | 'unauthenticated', cause: string]>> = {
   [wrongSize]: ['malformed', 'it has the size of no booth message'],
@@ -46,7 +46,7 @@ const faults: Readonly<Record<string, readonly ['malformed' | 'unauthenticated',
   'its length is another': ['malformed', 'its length field is wrong'],
   'not authenticated': ['unauthenticated', 'it has no MAC; has the sender an authfile?'],
   'not authentic': ['unauthenticated', 'its MAC is wrong; has the sender the same authfile?'],
-  [outOfTime]: ['unauthenticated', 'its timestamp is off by more than maxtimeskew: a replay, or the clocks differ'],
+  [staleTimestamp]: ['unauthenticated', 'its timestamp is off by more than maxtimeskew: a replay, or the clocks differ'],
 }
 
 export function faultOf(refused: string): 'malformed' | 'unauthenticated' | 'invalid' {

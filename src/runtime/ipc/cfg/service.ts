@@ -49,17 +49,17 @@ export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Libr
     const { client } = connection
     const own: Client = { connection }
     clients.set(client, own)
-    const tell = (kind: string, fields: object = {}): boolean => host.hear(rec({ kind, client, ...fields }))
+    const submit = (kind: string, fields: object = {}): boolean => host.hear(rec({ kind, client, ...fields }))
     const ask = (call: CfgCall, kind: string, fields?: object): Promise<Buffer> =>
       new Promise(resolve => {
         own.respond = resolve
         // A satellite cannot kill a member of the ring.
-        if ((!ring && call === 'KillCall') || !tell(kind, fields)) resolve(message(calls[call], 'NotSupported'))
+        if ((!ring && call === 'KillCall') || !submit(kind, fields)) resolve(message(calls[call], 'NotSupported'))
       })
     const tracking =
       (kind: string, response: number): Handler =>
       () => {
-        tell(kind)
+        submit(kind)
         return message(response, 'Ok')
       }
     return {
@@ -83,12 +83,12 @@ export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Libr
       },
       closed: () => {
         clients.delete(client)
-        tell('CfgClientGone')
+        submit('CfgClientGone')
       },
     }
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     CfgAnswered: signal => {
       const { client, call, result } = signal as CfgAnswered
       clients.get(client)?.respond?.(message(calls[call], results[result]))
@@ -99,7 +99,7 @@ export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Libr
       clients.get(client)?.connection.event(event)
     },
   }
-  return { name: 'cfg', open, hears: kind => hearers[kind] }
+  return { name: 'cfg', open, hears: kind => signalHandlers[kind] }
 }
 
 function timeoutOf(value: Value | undefined): number {

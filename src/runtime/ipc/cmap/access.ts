@@ -25,11 +25,11 @@ export function accessKeys(file: string, root: ConfSection, warn: (text: string)
     ...dropIns(path.join(path.dirname(file), 'uidgid.d'), warn),
   ])
     for (const { name, value, valueSpan } of sections.flatMap(one => (one.name === 'uidgid' ? one.keys : []))) {
-      const place = `${from}:${valueSpan.line}:${valueSpan.column}`
+      const position = `${from}:${valueSpan.line}:${valueSpan.column}`
       const id = name === 'uid' || name === 'gid' ? idOf(name, value) : undefined
       if (id !== undefined) keys.set(`uidgid.config.${name}.${id}`, admitted)
-      else if (name !== 'uid' && name !== 'gid') warn(`${place}: uidgid takes only uid and gid; ${name} is ignored`)
-      else warn(`${place}: there is no ${name === 'uid' ? 'user' : 'group'} ${JSON.stringify(value)}; it is ignored`)
+      else if (name !== 'uid' && name !== 'gid') warn(`${position}: uidgid takes only uid and gid; ${name} is ignored`)
+      else warn(`${position}: there is no ${name === 'uid' ? 'user' : 'group'} ${JSON.stringify(value)}; it is ignored`)
     }
   return keys
 }

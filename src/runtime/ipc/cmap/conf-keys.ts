@@ -3,7 +3,7 @@ import { type ConfSection, parseConf } from '../../../formats/conf-tree.ts'
 import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
 import { report } from '../../../formats/report.ts'
 import { type Kind, wholeNumber } from '../../../formats/value-kinds.ts'
-import * as words from '../../../formats/vocabulary.ts'
+import * as vocabulary from '../../../formats/vocabulary.ts'
 import { type Entries, type IntegerType, integer, isKeyName, str, textOf, u32, type Value } from './values.ts'
 
 /** Parses a file that has already been validated. */
@@ -35,7 +35,7 @@ export function fileKeys(root: ConfSection): Map<string, Value> {
   function link(section: ConfSection): void {
     const prefix = `totem.interface.${wholeNumber(last(section, 'linknumber') ?? '') ?? 0}.`
     for (const { name, value } of section.keys) {
-      const known = Object.hasOwn(words.interfaceWords.keys, name) && name !== 'ringnumber'
+      const known = Object.hasOwn(vocabulary.interfaceWords.keys, name) && name !== 'ringnumber'
       if (name !== 'linknumber') put((known ? prefix : 'totem.interface.') + name, value)
     }
     const members = section.sections.flatMap(one => (one.name === 'member' ? one.keys : []))
@@ -68,16 +68,16 @@ function typed(key: string, text: string): Value {
   return type === 'str' || digits === undefined ? str(text) : integer(type, BigInt(digits))
 }
 
-const vocabularies: readonly (readonly [section: RegExp, words: words.Vocabulary])[] = [
-  [/^totem$/, words.totemWords],
-  [/^totem\.interface\.\d+$/, words.interfaceWords],
-  [/^nodelist\.node\.\d+$/, words.nodeWords],
-  [/^satellites$/, words.satellitesWords],
-  [/^satellites\.satellite\.\d+$/, words.satelliteWords],
-  [/^quorum$/, words.quorumWords],
-  [/^quorum\.device$/, words.deviceWords],
-  [/^resources$/, words.resourcesWords],
-  [/^resources\.(system|process)(\.\w+)?$/, words.watchedWords],
+const vocabularies: readonly (readonly [section: RegExp, known: vocabulary.Vocabulary])[] = [
+  [/^totem$/, vocabulary.totemWords],
+  [/^totem\.interface\.\d+$/, vocabulary.interfaceWords],
+  [/^nodelist\.node\.\d+$/, vocabulary.nodeWords],
+  [/^satellites$/, vocabulary.satellitesWords],
+  [/^satellites\.satellite\.\d+$/, vocabulary.satelliteWords],
+  [/^quorum$/, vocabulary.quorumWords],
+  [/^quorum\.device$/, vocabulary.deviceWords],
+  [/^resources$/, vocabulary.resourcesWords],
+  [/^resources\.(system|process)(\.\w+)?$/, vocabulary.watchedWords],
 ]
 
 /** As in corosync, an unknown key is a string. */

@@ -22,7 +22,7 @@ export interface ConfigurationKeys extends ReloadWatcher {
 }
 
 /** Under these prefixes, a reload deletes every key that the file does not have, including keys that clients wrote. */
-export const reloaded = [
+export const reloadedPrefixes = [
   'logging.',
   'totem.',
   'nodelist.',
@@ -33,7 +33,7 @@ export const reloaded = [
   'runtime.config.',
 ]
 /** These keys keep their initial values, as in corosync. */
-const fixed =
+const fixedKeys =
   /^(totem\.(version|threads|ip_version|rrp_mode|netmtu|transport|cluster_name)$|quorum\.provider$|system\.)/
 
 export function configurationKeys(store: Store, ports: ConfigurationPorts): ConfigurationKeys {
@@ -42,7 +42,7 @@ export function configurationKeys(store: Store, ports: ConfigurationPorts): Conf
   let root: Section = load(first, false)
   let [reloading, writing] = [false, false]
 
-  function load({ conf, text }: ConfSource, again: boolean): Section {
+  function load({ conf, text }: ConfSource, isReload: boolean): Section {
     const sections = sectionsOf(text)
     const file = fileKeys(sections)
     const all = [
@@ -52,13 +52,13 @@ export function configurationKeys(store: Store, ports: ConfigurationPorts): Conf
       accessKeys(conf.file, sections, log),
     ]
     const keys = new Map(all.flatMap(some => [...some]))
-    for (const key of again ? keys.keys() : []) {
-      if (!fixed.test(key)) continue
+    for (const key of isReload ? keys.keys() : []) {
+      if (!fixedKeys.test(key)) continue
       const old = store.get(key)
       if (old) keys.set(key, old)
       else keys.delete(key)
     }
-    replaceKeys(store, reloaded, keys)
+    replaceKeys(store, reloadedPrefixes, keys)
     return sections
   }
 

@@ -17,13 +17,13 @@ export function memberKeys(
   let present: readonly NodeId[] = []
   const put = (node: NodeId, name: string, value: Value) => store.put(`runtime.members.${node}.${name}`, value)
 
-  function keep({ members }: Pick<Regular, 'members'>): void {
+  function markDeparted({ members }: Pick<Regular, 'members'>): void {
     for (const node of present) if (!members.has(node)) put(node, 'status', str('left'))
     present = present.filter(node => members.has(node))
   }
 
   function install({ members }: Regular): void {
-    keep({ members })
+    markDeparted({ members })
     for (const node of members) {
       if (present.includes(node)) continue
       const count = store.get(`runtime.members.${node}.join_count`)
@@ -39,15 +39,15 @@ export function memberKeys(
   ownVersion()
   store.track(({ key }) => key === 'totem.config_version' && ownVersion())
   // A node that has restarted between two rings is missing only in the transitional configuration.
-  const hearers: Readonly<Record<string, (signal: Regular) => void>> = { Transitional: keep, Regular: install }
-  return { hears: kind => hearers[kind] as ReturnType<Listener['hears']> }
+  const signalHandlers: Readonly<Record<string, (signal: Regular) => void>> = { Transitional: markDeparted, Regular: install }
+  return { hears: kind => signalHandlers[kind] as ReturnType<Listener['hears']> }
 }
 
 /** Returns a function that updates `runtime.votequorum.*`. As in corosync, a key appears when its option is first used. */
 export function votequorumKeys(store: Store, node: Node, options: QuorumConf): (state: NodeState) => void {
   const machine = node.stack.machines.findIndex(one => one.name === 'Votequorum')
   const chosen = options.autoTieBreakerNode
-  let seen: unknown
+  let lastState: unknown
 
   function put(name: string, value: Value, used = true): void {
     const key = `runtime.votequorum.${name}`
@@ -56,8 +56,8 @@ export function votequorumKeys(store: Store, node: Node, options: QuorumConf): (
 
   return state => {
     const now = state[machine] as VotequorumState | undefined
-    if (now === seen || !now) return
-    seen = now
+    if (now === lastState || !now) return
+    lastState = now
     const info = quorumInfo(node, state)
     const tieBreaker = !info?.autoTieBreaker ? 0 : chosen === 'lowest' ? 1 : chosen === 'highest' ? 2 : 3
     put('ev_barrier', u32(now.floor))

@@ -6,7 +6,7 @@ import type { Access, IpcContext, Library, RingContext, SatelliteContext } from 
 import { errorOf } from '../wire.ts'
 import { accessKeys, admits } from './access.ts'
 import { sectionsOf } from './conf-keys.ts'
-import { configurationKeys, reloaded } from './configuration.ts'
+import { configurationKeys, reloadedPrefixes } from './configuration.ts'
 import { keysAnswer } from './json.ts'
 import { memberKeys, votequorumKeys } from './runtime-keys.ts'
 import { satelliteKeys } from './satellite-keys.ts'
@@ -51,7 +51,7 @@ function followSatellite(store: Store, { daemon, host }: IpcContext, satellite: 
   function load(): void {
     const source = satellite.source()
     const access = source ? accessKeys(source.conf.file, sectionsOf(source.text), text => daemon.log('cmap', text)) : []
-    replaceKeys(store, reloaded, new Map([...satelliteKeys(host.node.self, satellite), ...access]))
+    replaceKeys(store, reloadedPrefixes, new Map([...satelliteKeys(host.node.self, satellite), ...access]))
   }
   load()
   satellite.watch(load)

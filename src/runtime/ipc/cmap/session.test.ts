@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { connect } from '../testing/client.ts'
 import { type CsError, errors, type Field, type Request } from '../wire.ts'
-import { cmapSession, mostHandles } from './session.ts'
+import { cmapSession, maxHandles } from './session.ts'
 import { createStore } from './store.ts'
-import { integer, integerOf, isKeyName, longestValue, str, types, u8, type Value } from './values.ts'
+import { integer, integerOf, isKeyName, maxValueSize, str, types, u8, type Value } from './values.ts'
 import { clientWrites, storeLimits } from './writes.ts'
 
 const seed = Number(process.env.MUSTER_SEED ?? 44)
@@ -38,7 +38,7 @@ describe('the requests of libcmap', () => {
     const { set } = server()
     expect(set('a.b', { type: 'u32', bytes: Buffer.alloc(2) })).toBe('InvalidParam')
     expect(set('a.b', { type: 'str', bytes: Buffer.from('a\0b') })).toBe('InvalidParam')
-    expect(set('a.b', { type: 'bin', bytes: Buffer.alloc(longestValue + 1) })).toBe('InvalidParam')
+    expect(set('a.b', { type: 'bin', bytes: Buffer.alloc(maxValueSize + 1) })).toBe('InvalidParam')
     expect(set('a.b', { type: 'bin', bytes: Buffer.alloc(0) })).toBe('Ok')
   })
 
@@ -81,8 +81,8 @@ describe('the requests of libcmap', () => {
 
   test('iterators, tracks, keys and bytes are limited', () => {
     const { store, ask, set, track } = server()
-    for (let i = 0; i < mostHandles.iterators; i++) ask(4, '')
-    for (let i = 0; i < mostHandles.tracks; i++) track('other', 7)
+    for (let i = 0; i < maxHandles.iterators; i++) ask(4, '')
+    for (let i = 0; i < maxHandles.tracks; i++) track('other', 7)
     expect([errorIn(ask(4, '')), errorIn(track('a', 7))]).toEqual(['NoResources', 'NoResources'])
     store.put('large', { type: 'bin', bytes: Buffer.alloc(storeLimits.bytes - 1) })
     expect([set('a.b', u8(1)), set('a.c', u8(1)), set('large', u8(1))]).toEqual(['Ok', 'NoMemory', 'Ok'])

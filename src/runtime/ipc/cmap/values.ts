@@ -19,22 +19,22 @@ export function isKeyName(name: string): boolean {
 }
 
 /** corosync's limit on the size of a value, in bytes. */
-export const longestValue = 16 * 1024
+export const maxValueSize = 16 * 1024
 
 const widths = { i8: 1, u8: 1, i16: 2, u16: 2, i32: 4, u32: 4, i64: 8, u64: 8, flt: 4, dbl: 8 } as const
 
 /** Validates and copies a client's value; `undefined` if the length does not fit the type. A missing NUL is added to a string. */
 export function checkedValue(type: Type, bytes: Uint8Array): Value | undefined {
-  if (bytes.length > longestValue) return undefined
+  if (bytes.length > maxValueSize) return undefined
   if (type !== 'str')
-    return type === 'bin' || bytes.length === widths[type] ? { type, bytes: owned(bytes, bytes.length) } : undefined
+    return type === 'bin' || bytes.length === widths[type] ? { type, bytes: unpooledCopy(bytes, bytes.length) } : undefined
   const end = bytes.indexOf(0)
   if (end >= 0 && end < bytes.length - 1) return undefined
-  return { type, bytes: owned(bytes, end < 0 ? bytes.length + 1 : bytes.length) }
+  return { type, bytes: unpooledCopy(bytes, end < 0 ? bytes.length + 1 : bytes.length) }
 }
 
 /** Avoids Buffer's pool, where one stored byte would keep 8 KiB alive. */
-function owned(bytes: Uint8Array, length: number): Buffer {
+function unpooledCopy(bytes: Uint8Array, length: number): Buffer {
   const copy = Buffer.alloc(length)
   copy.set(bytes)
   return copy

@@ -86,8 +86,8 @@ function fits(store: Store, old: Value | undefined, value: Value): boolean {
   const { keys, bytes } = store.size()
   const more = value.bytes.length - (old?.bytes.length ?? 0)
   // The keys of satellites, of which there may be thousands, do not count towards the limit.
-  const room = keys < storeLimits.keys || keys - store.under('satellites.').size < storeLimits.keys
-  return (old !== undefined || room) && (more <= 0 || bytes + more <= storeLimits.bytes)
+  const hasFreeKey = keys < storeLimits.keys || keys - store.under('satellites.').size < storeLimits.keys
+  return (old !== undefined || hasFreeKey) && (more <= 0 || bytes + more <= storeLimits.bytes)
 }
 
 /** Whether the value has the option's type and can be written as a line of corosync.conf. */

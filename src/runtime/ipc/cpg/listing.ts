@@ -1,11 +1,11 @@
 import type { Process } from '../../../../gen/cpg.ts'
 import type { Handler } from '../library.ts'
 import { message, type Request } from '../wire.ts'
-import { addresses, groupAt, groupField, mostMembers, requests, responses } from './messages.ts'
+import { addresses, groupAt, groupField, maxMembers, requests, responses } from './messages.ts'
 
 const kinds = { namesOnly: 1, oneGroup: 2 } as const
 /** The limit for one client. Each iterator holds a copy of the list. */
-const mostIterators = 64
+const maxIterators = 64
 
 /** cpg_membership_get(3) and cpg_iteration_initialize(3), for one client. */
 export function listingRequests(processes: () => Iterable<Process>): Record<number, Handler> {
@@ -15,12 +15,12 @@ export function listingRequests(processes: () => Iterable<Process>): Record<numb
   function membership(request: Request): Buffer {
     const group = groupAt(request, 16)
     const members = addresses([...processes()].filter(one => one.group === group))
-    if (members.length > 6 * mostMembers) return message(responses.membership, 'TooBig', 32)
+    if (members.length > 6 * maxMembers) return message(responses.membership, 'TooBig', 32)
     return message(responses.membership, 'Ok', 32 + 4 * members.length, { 24: members.length / 6, 32: members })
   }
 
   function initialize(request: Request): Buffer {
-    if (iterators.size >= mostIterators) return message(responses.iterationInitialize, 'NoMemory', 32)
+    if (iterators.size >= maxIterators) return message(responses.iterationInitialize, 'NoMemory', 32)
     const kind = request.u32(152)
     const wanted = kind === kinds.oneGroup ? groupAt(request, 16) : undefined
     const rows = byGroup([...processes()].filter(one => wanted === undefined || one.group === wanted)).flatMap(

@@ -14,12 +14,12 @@ export const responses = {
   ...{ join: 0, leave: 1, membership: 3, confchg: 4, deliver: 5, localGet: 7, iterationInitialize: 9 },
   ...{ iterationNext: 10, iterationFinalize: 11, finalize: 12, totemConfchg: 13, partialDeliver: 17, partialSend: 18 },
 } as const
-export const places = { first: 1, continued: 2, last: 3 } as const
+export const fragmentTypes = { first: 1, continued: 2, last: 3 } as const
 
 /** CPG_MEMBERS_MAX: libcpg copies each list into an array of this size, without a check. */
-export const mostMembers = 128
+export const maxMembers = 128
 /** A longer message is fragmented, in both directions. */
-export const longestWhole = 2 ** 20 - 1024
+export const maxUnfragmented = 2 ** 20 - 1024
 
 const reasons = { ByJoin: 1, ByLeave: 2, NodeDown: 3, NodeUp: 4, ProcDown: 5 } as const
 const deliveryHead = 184
@@ -51,7 +51,7 @@ export function ringEvent({ rep, seq }: Ring, members: readonly NodeId[]): Buffe
 
 /** Returns a function that encodes a delivery and passes its events to `send`. The buffer is reused for the next delivery. */
 export function createDeliveryWriter(): (delivery: DeliveryParts, send: (event: Buffer) => void) => void {
-  const buffer = Buffer.allocUnsafeSlow(deliveryHead + longestWhole)
+  const buffer = Buffer.allocUnsafeSlow(deliveryHead + maxUnfragmented)
   let written: string | undefined
   let event = buffer
 
@@ -59,7 +59,7 @@ export function createDeliveryWriter(): (delivery: DeliveryParts, send: (event: 
     const { group, node, pid } = delivery
     let body = ''
     for (const part of delivery.parts) body += part
-    if (body.length > longestWhole) return inFragments(delivery, body, send)
+    if (body.length > maxUnfragmented) return inFragments(delivery, body, send)
     if (group !== written) message(responses.deliver, 'Ok', deliveryHead, groupField(24, group)).copy(buffer)
     written = group
     if (event.length !== deliveryHead + body.length) event = buffer.subarray(0, deliveryHead + body.length)
@@ -73,10 +73,10 @@ export function createDeliveryWriter(): (delivery: DeliveryParts, send: (event: 
 }
 
 function inFragments({ group, node, pid }: DeliveryParts, body: string, send: (event: Buffer) => void): void {
-  for (let at = 0; at < body.length; at += longestWhole) {
-    const part = body.slice(at, at + longestWhole)
-    const place = at === 0 ? places.first : at + part.length < body.length ? places.continued : places.last
-    const fields = { 160: body.length, 168: part.length, 176: node, 184: pid, 192: place, 200: part }
+  for (let at = 0; at < body.length; at += maxUnfragmented) {
+    const part = body.slice(at, at + maxUnfragmented)
+    const fragmentType = at === 0 ? fragmentTypes.first : at + part.length < body.length ? fragmentTypes.continued : fragmentTypes.last
+    const fields = { 160: body.length, 168: part.length, 176: node, 184: pid, 192: fragmentType, 200: part }
     send(message(responses.partialDeliver, 'Ok', 200 + part.length, { ...groupField(24, group), ...fields }))
   }
 }

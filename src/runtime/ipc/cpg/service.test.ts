@@ -7,7 +7,7 @@ import { listening } from '../../groups/listeners.ts'
 import { createHost } from '../../host/host.ts'
 import { connect } from '../testing/client.ts'
 import { errors } from '../wire.ts'
-import { longestWhole, requests, responses } from './messages.ts'
+import { maxUnfragmented, requests, responses } from './messages.ts'
 import { cpgLibrary } from './service.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec
@@ -91,13 +91,13 @@ test('multicasts that the ring has no room for are kept, in order, and go before
 test('a large message arrives in fragments that libcpg can assemble, and frees its room', async () => {
   const { member, rotate } = served(300)
   const client = member(1)
-  const whole = longestWhole + 5
+  const whole = maxUnfragmented + 5
   expect(fragment(client, whole, 1, 'abcdef')).toBe(errors.Ok)
   fragment(client, whole, 3, 'x'.repeat(whole - 6))
   expect(rotate()).toEqual(['GroupFragmentOf', 'GroupFragmentOf'])
   const heads = client.of(responses.partialDeliver).map(one => [160, 168, 192].map(at => one.u32(at)))
   expect(heads).toEqual([
-    [whole, longestWhole, 1],
+    [whole, maxUnfragmented, 1],
     [whole, 5, 3],
   ])
   client.send('a')

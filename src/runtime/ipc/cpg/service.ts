@@ -5,7 +5,7 @@ import type { Connection, IpcContext, Library, Session } from '../library.ts'
 import { type CsError, message, type Request } from '../wire.ts'
 import { assemblers } from './assembly.ts'
 import { listingRequests } from './listing.ts'
-import { confchgEvent, createDeliveryWriter, groupAt, mostMembers, requests, responses, ringEvent } from './messages.ts'
+import { confchgEvent, createDeliveryWriter, groupAt, maxMembers, requests, responses, ringEvent } from './messages.ts'
 import { createOutbox } from './outbox.ts'
 
 interface Member {
@@ -28,7 +28,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
   const blocked = new Set<() => void>()
   const [newAssembler, write] = [assemblers(), createDeliveryWriter()]
   let answer: CsError = 'Ok'
-  let [seen, due]: [unknown, boolean] = [undefined, false]
+  let [lastState, flushScheduled]: [unknown, boolean] = [undefined, false]
 
   function ask(signal: Named): CsError {
     answer = 'Ok'
@@ -45,19 +45,19 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
       const done = outbox.drain()
       if (done) blocked.delete(flush)
       else blocked.add(flush)
-      seen = state()
+      lastState = state()
       connection.pause(!done)
     }
 
     /** Queues a request behind the client's earlier multicasts, and resolves with its response. */
-    function inTurn(response: number, signal: Named): Promise<Buffer> {
-      return new Promise(resolve => outbox.push(signal, said => resolve(message(response, said))))
+    function enqueue(response: number, signal: Named): Promise<Buffer> {
+      return new Promise(resolve => outbox.push(signal, result => resolve(message(response, result))))
     }
 
     function join(request: Request): Buffer {
       const [group, pid, flags] = [groupAt(request, 16), request.u32(152), request.u32(160)]
       if (group.startsWith(reservedPrefix)) return message(responses.join, 'Access')
-      if ([...state().processes].filter(one => one.group === group).length >= mostMembers)
+      if ([...state().processes].filter(one => one.group === group).length >= maxMembers)
         return message(responses.join, 'NoSpace')
       if (!state().clients.has(client)) member.skipsRing = (flags & 1) === 0
       return message(
@@ -68,24 +68,24 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
 
     function leave(request: Request): Buffer | Promise<Buffer> {
       if (state().clients.get(client)?.group !== groupAt(request, 16)) return message(responses.leave, 'NotExist')
-      return inTurn(responses.leave, rec({ kind: 'CpgLeave', client }))
+      return enqueue(responses.leave, rec({ kind: 'CpgLeave', client }))
     }
 
     function send(request: Request): undefined {
       const size = request.u32(32)
-      outbox.push(mcast({ kind: 'CpgMcast', client, body: request.latin1(40, size), size }), refused)
+      outbox.push(mcast({ kind: 'CpgMcast', client, body: request.latin1(40, size), size }), checkMulticast)
     }
 
     /** As in corosync, a multicast outside of a group is dropped. */
-    function refused(said: CsError): void {
-      if (said !== 'Ok' && said !== 'NotExist') connection.disconnect(`its multicast was refused: ${said}`)
+    function checkMulticast(result: CsError): void {
+      if (result !== 'Ok' && result !== 'NotExist') connection.disconnect(`its multicast was refused: ${result}`)
     }
 
     function sendFragment(request: Request): Buffer | Promise<Buffer> {
       const whole = assembler.take(request)
       if (typeof whole !== 'object') return message(responses.partialSend, whole ?? 'Ok')
       const fragments = new List(whole.map(body => rec({ body, size: body.length })))
-      return inTurn(responses.partialSend, rec({ kind: 'CpgMcastFragments', client, fragments }))
+      return enqueue(responses.partialSend, rec({ kind: 'CpgMcastFragments', client, fragments }))
     }
 
     return {
@@ -124,7 +124,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
     const longest = Math.max(change.members.size, change.left.size, change.joined.size)
     for (const client of change.clients) {
       const connection = members.get(client)?.connection
-      if (longest > mostMembers) connection?.disconnect(`its group has ${longest} members; libcpg takes ${mostMembers}`)
+      if (longest > maxMembers) connection?.disconnect(`its group has ${longest} members; libcpg takes ${maxMembers}`)
       else connection?.event(confchgEvent(change))
     }
   }
@@ -133,7 +133,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
     for (const client of clients) {
       const member = members.get(client)
       if (!member) continue
-      if (nodes.size > mostMembers) member.connection.disconnect(`libcpg takes a ring of ${mostMembers} nodes`)
+      if (nodes.size > maxMembers) member.connection.disconnect(`libcpg takes a ring of ${maxMembers} nodes`)
       else if (!member.skipsRing) member.connection.event(ringEvent(ring, nodes.items))
       member.skipsRing = false
     }
@@ -145,7 +145,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
       if (state().clients.has(client)) connection.disconnect('messages of its group were lost')
   }
 
-  const hearing: Readonly<Record<string, (signal: never) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: never) => void>> = {
     CpgAnswer: ({ result }: CpgAnswer) => {
       answer = result
     },
@@ -157,12 +157,12 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
   return {
     name: 'cpg',
     open,
-    hears: kind => hearing[kind] as ((signal: Named) => void) | undefined,
+    hears: kind => signalHandlers[kind] as ((signal: Named) => void) | undefined,
     observe: step => {
-      if (blocked.size === 0 || due || step.state[machine] === seen) return
-      due = true
+      if (blocked.size === 0 || flushScheduled || step.state[machine] === lastState) return
+      flushScheduled = true
       daemon.system.clock.soon(() => {
-        due = false
+        flushScheduled = false
         for (const flush of [...blocked]) flush()
       })
     },

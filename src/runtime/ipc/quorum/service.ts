@@ -49,7 +49,7 @@ export function quorumLibrary(): Library {
     for (const client of trackers) client.event(quorumEvent(verdict, client.model))
   }
 
-  const hearing: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     Transitional: signal => {
       stayed = stayed.filter(node => (signal as Transitional).members.has(node))
     },
@@ -63,7 +63,7 @@ export function quorumLibrary(): Library {
 
   function open({ event }: Connection): Session {
     const client: Client = { event, model: 0 }
-    function sendPresent(): void {
+    function sendCurrent(): void {
       if (client.model === 1) event(nodeListEvent(membership, [], []))
       event(quorumEvent(verdict, client.model))
     }
@@ -74,7 +74,7 @@ export function quorumLibrary(): Library {
         },
         1: function trackStart(request) {
           const track = () => void trackers.add(client)
-          return message(1, startTracking(request.u32(16), trackers.has(client), { sendPresent, track }))
+          return message(1, startTracking(request.u32(16), trackers.has(client), { sendCurrent, track }))
         },
         // Ok even if nothing was tracked: corosync-quorumtool relies on it.
         2: function trackStop() {
@@ -94,7 +94,7 @@ export function quorumLibrary(): Library {
     }
   }
 
-  return { name: 'quorum', hears: kind => hearing[kind], open }
+  return { name: 'quorum', hears: kind => signalHandlers[kind], open }
 }
 
 function quorumEvent({ ring, members, quorate }: Verdict, model: number): Buffer {

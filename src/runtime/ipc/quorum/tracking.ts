@@ -7,9 +7,9 @@ const [current, changes, changesOnly] = [1, 2, 4]
 export function startTracking(
   flags: number,
   tracks: boolean,
-  { sendPresent, track }: { readonly sendPresent: () => void; readonly track: () => void },
+  { sendCurrent, track }: { readonly sendCurrent: () => void; readonly track: () => void },
 ): CsError {
-  if (flags & (current | changes)) sendPresent()
+  if (flags & (current | changes)) sendCurrent()
   if (tracks) return 'Exist'
   if (flags & (changes | changesOnly)) track()
   return 'Ok'

@@ -21,7 +21,7 @@ export function connect(library: Library, clock: Clock = realClock, pid = 4_242)
   const state = { reads: true, paused: false, connected: true }
   const client = --lastClient
   const numbered: Library = { ...library, open: connection => library.open({ ...connection, client }) }
-  const attendant = createConnections(clock, (_, text) => log.push(text)).attend(numbered, {
+  const handler = createConnections(clock, (_, text) => log.push(text)).serveChannel(numbered, {
     pid,
     respond: bytes => responses.push(new Request(Buffer.from(bytes))) > 0,
     offer: bytes => state.reads && events.push(new Request(Buffer.from(bytes))) > 0,
@@ -32,12 +32,12 @@ export function connect(library: Library, clock: Clock = realClock, pid = 4_242)
   function close(): void {
     if (!state.connected) return
     state.connected = false
-    attendant.closed()
+    handler.closed()
   }
 
   function send(bytes: Buffer): Request | undefined {
     const before = responses.length
-    attendant.requests([bytes])
+    handler.requests([bytes])
     return responses[before]
   }
 

@@ -5,17 +5,17 @@ import type { Request } from '../wire.ts'
 /** VOTEQUORUM_QDEVICE_MAX_NAME_LEN, with the NUL. */
 const nameSize = 255
 /** The same limit as on the control socket and in corosync-quorumtool. */
-const mostVotes = 0x7fff_ffff
+const maxVotes = 0x7fff_ffff
 
 /** By request id, converts a request to a signal of `spec/votequorum.mu`, or to `undefined` if a parameter is invalid. */
 export const commands: Readonly<Record<number, (request: Request) => Named | undefined>> = {
   1: function setExpected(request) {
     const expected = request.u32(16)
-    return expected <= mostVotes ? rec({ kind: 'SetExpectedVotes', expected }) : undefined
+    return expected <= maxVotes ? rec({ kind: 'SetExpectedVotes', expected }) : undefined
   },
   2: function setVotes(request) {
     const [votes, node] = [request.u32(16), request.u32(20)]
-    if (votes > mostVotes) return undefined
+    if (votes > maxVotes) return undefined
     return node === 0 ? rec({ kind: 'SetDeviceVotes', votes }) : rec({ kind: 'SetNodeVotes', node, votes })
   },
   6: function unregister(request) {

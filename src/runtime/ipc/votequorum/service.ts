@@ -44,7 +44,7 @@ export function votequorumLibrary(host: Pick<Host, 'node' | 'state'>, quorum: Qu
     return quorumNotification(quorate, quorumReport(node, host.state())?.nodes ?? [], device)
   }
 
-  const hearing: Readonly<Record<string, (signal: Named) => void>> = {
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     NodeListChanged: signal => {
       const { ring, members } = signal as NodeListChanged
       listed = ring
@@ -74,7 +74,7 @@ export function votequorumLibrary(host: Pick<Host, 'node' | 'state'>, quorum: Qu
         3: function trackStart(request) {
           const context = request.u64(16)
           const error = startTracking(request.u32(24), trackers.has(connection), {
-            sendPresent: () => {
+            sendCurrent: () => {
               // The node list may already be that of a new ring, on which nothing is decided yet.
               const present = quorumReport(node, host.state())?.verdict
               connection.event(nodeList(context))
@@ -96,7 +96,7 @@ export function votequorumLibrary(host: Pick<Host, 'node' | 'state'>, quorum: Qu
     }
   }
 
-  return { name: 'votequorum', hears: kind => hearing[kind], open }
+  return { name: 'votequorum', hears: kind => signalHandlers[kind], open }
 }
 
 function status(answer: QuorumAnswer): Buffer {

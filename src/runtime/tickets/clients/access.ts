@@ -1,7 +1,7 @@
 import { recent } from '../../../../gen/ticket.ts'
 import type { Clock } from '../../host/clock.ts'
-import { outOfTime, sizes } from '../wire.ts'
-import { type ClientRequest, changes } from './requests.ts'
+import { sizes, staleTimestamp } from '../wire.ts'
+import { type ClientRequest, isMutation } from './requests.ts'
 
 export interface AccessOptions {
   /** Whether there is an `authfile`. If so, the MAC of each request has already been verified. */
@@ -15,30 +15,30 @@ export interface AccessOptions {
 export type Origin = 'local' | 'member' | 'remote'
 
 /** Returns the reason if a request is refused. The reasons are a small fixed set. */
-export type Gate = (request: ClientRequest, bytes: Buffer, origin: Origin) => string | undefined
+export type Authoriser = (request: ClientRequest, bytes: Buffer, origin: Origin) => string | undefined
 
 /** The size of the replay cache. With more changes than this within twice `maxtimeskew`, the oldest could be replayed. */
-const mostRemembered = 10_000
+const replayCacheSize = 10_000
 
 /** Authorises requests. A client may do no more than it could by posing as a member. */
-export function openGate({ keyed, tls, maxtimeskew }: AccessOptions, { wall }: Pick<Clock, 'wall'>): Gate {
+export function createAuthoriser({ keyed, tls, maxtimeskew }: AccessOptions, { wall }: Pick<Clock, 'wall'>): Authoriser {
   const seen = new Set<string>()
   return (request, bytes, origin) => {
-    if (tls && changes(request) && !keyed) return 'with --tls, changes need an authfile, or muster ticket'
+    if (tls && isMutation(request) && !keyed) return 'with --tls, changes need an authfile, or muster ticket'
     // A request does not name its member, so one that crossed the network could be replayed at another.
-    if (tls && origin !== 'local' && (changes(request) || !keyed))
+    if (tls && origin !== 'local' && (isMutation(request) || !keyed))
       return "with --tls, it must come from the member's own host"
     if (!keyed)
-      return changes(request) && origin === 'remote'
+      return isMutation(request) && origin === 'remote'
         ? "without an authfile, changes must come from a member's address"
         : undefined
-    if (!recent(request.stamp.seconds, Math.floor(wall() / 1000), maxtimeskew)) return outOfTime
-    if (!changes(request)) return undefined
+    if (!recent(request.stamp.seconds, Math.floor(wall() / 1000), maxtimeskew)) return staleTimestamp
+    if (!isMutation(request)) return undefined
     // The last four bytes are padding, which nothing authenticates.
     const mac = bytes.toString('latin1', bytes.length - sizes.mac, bytes.length - 4)
     if (seen.has(mac)) return 'it is a replay'
     seen.add(mac)
-    if (seen.size > mostRemembered) seen.delete(seen.values().next().value as string)
+    if (seen.size > replayCacheSize) seen.delete(seen.values().next().value as string)
     return undefined
   }
 }

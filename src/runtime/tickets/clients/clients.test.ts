@@ -7,7 +7,7 @@ import { seed, usually } from '../../../testing/random.ts'
 import { realClock } from '../../host/clock.ts'
 import type { Ticket } from '../ticket.ts'
 import { encodeMessage, stampAt } from '../wire.ts'
-import { type Origin, openGate } from './access.ts'
+import { createAuthoriser, type Origin } from './access.ts'
 import { type ClientRequest, decodeRequest, lengthOf } from './requests.ts'
 import { revokeAt } from './revoke-at.ts'
 import { serveClients } from './server.ts'
@@ -51,8 +51,8 @@ describe('requests', () => {
 
 describe('the gate', () => {
   const gateOf = (keyed: boolean, tls: boolean) => {
-    const gate = openGate({ keyed, tls, maxtimeskew: 600 }, { wall: () => 1_000_000 })
-    return (bytes: Buffer, origin: Origin) => gate(decodeRequest(bytes) as ClientRequest, bytes, origin)
+    const authorise = createAuthoriser({ keyed, tls, maxtimeskew: 600 }, { wall: () => 1_000_000 })
+    return (bytes: Buffer, origin: Origin) => authorise(decodeRequest(bytes) as ClientRequest, bytes, origin)
   }
   const origins: readonly Origin[] = ['local', 'member', 'remote']
 
@@ -69,11 +69,11 @@ describe('the gate', () => {
   })
 
   test('refuses an old request, and a change that it has seen, also with other padding', () => {
-    const gate = gateOf(true, false)
-    expect(gate(request('CLst', 0), 'local')).toMatch(/too old/)
+    const authorise = gateOf(true, false)
+    expect(authorise(request('CLst', 0), 'local')).toMatch(/too old/)
     const revoke = request('CRvk', 1_000_000)
-    expect(gate(revoke, 'local')).toBeUndefined()
-    expect(gate(revoke.fill(7, revoke.length - 4), 'local')).toBe('it is a replay')
+    expect(authorise(revoke, 'local')).toBeUndefined()
+    expect(authorise(revoke.fill(7, revoke.length - 4), 'local')).toBe('it is a replay')
   })
 })
 

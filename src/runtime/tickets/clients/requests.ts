@@ -20,13 +20,13 @@ const verbs = {
 } as const
 const valueSize = 128
 const attributeSize = 2 * sizes.name + valueSize
-export const longestRequest = sizes.header + attributeSize + sizes.mac
+export const maxRequestSize = sizes.header + attributeSize + sizes.mac
 
 /** The length of the request that begins with `start`, or that of a header while the header is incomplete. */
 export function lengthOf(start: Buffer): number {
   return start.length < sizes.header
     ? sizes.header
-    : Math.min(Math.max(start.readUInt32BE(24), sizes.header), longestRequest)
+    : Math.min(Math.max(start.readUInt32BE(24), sizes.header), maxRequestSize)
 }
 
 /** Never throws: any input gives a request or a reason for refusing it. */
@@ -46,6 +46,6 @@ export function decodeRequest(bytes: Buffer, key?: Uint8Array): ClientRequest | 
   return { verb, ticket, name, value, stamp, immediate: has(1), wait: has(2), commit: has(4) }
 }
 
-export function changes({ verb }: Pick<ClientRequest, 'verb'>): boolean {
+export function isMutation({ verb }: Pick<ClientRequest, 'verb'>): boolean {
   return verb === 'grant' || verb === 'revoke' || verb === 'set' || verb === 'delete'
 }

@@ -5,9 +5,9 @@ import type { Service } from '../../daemon/service.ts'
 import { countGarbage } from '../../host/garbage.ts'
 import { sparing } from '../../host/sparing.ts'
 import { causeOf, encodeDatagram, encodeMessage, faultOf, noOne, stampAt } from '../wire.ts'
-import { type Origin, openGate } from './access.ts'
-import { type AnswerOptions, answering, type Client } from './answers.ts'
-import { type ClientRequest, decodeRequest, lengthOf, longestRequest } from './requests.ts'
+import { createAuthoriser, type Origin } from './access.ts'
+import { type AnswerOptions, type Client, createRequestHandler } from './answers.ts'
+import { type ClientRequest, decodeRequest, lengthOf, maxRequestSize } from './requests.ts'
 
 export interface ClientOptions extends AnswerOptions {
   readonly port: number
@@ -17,7 +17,7 @@ export interface ClientOptions extends AnswerOptions {
 }
 
 /** Limits on the connections without a complete request, and on those that wait for an answer. */
-const [mostReading, mostWaiting] = [256, 64]
+const [maxReading, maxWaiting] = [256, 64]
 const requestMs = 5000
 
 /** Serves `booth` and `geostore` on the member's TCP port. A member whose port is taken runs without them. */
@@ -25,8 +25,8 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
   const { self, members, port, key, clock, log } = options
   const host = members.find(one => one.id === self)?.ip as string
   const warn = sparing(log, clock)
-  const gate = openGate({ ...options, keyed: key !== undefined }, clock)
-  const answer = answering(options)
+  const authorise = createAuthoriser({ ...options, keyed: key !== undefined }, clock)
+  const answer = createRequestHandler(options)
   const [reading, waiting] = [new Set<Socket>(), new Set<Socket>()]
 
   function originOf({ remoteAddress = '' }: Socket): Origin {
@@ -48,12 +48,12 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
   async function handle(socket: Socket, bytes: Buffer): Promise<void> {
     const request = decodeRequest(bytes, key)
     const client = clientOf(socket, 'refused' in request ? undefined : request)
-    const refused = 'refused' in request ? request.refused : gate(request, bytes, originOf(socket))
+    const refused = 'refused' in request ? request.refused : authorise(request, bytes, originOf(socket))
     if ('refused' in request || refused !== undefined) {
       warn(refused as string, `refused a request from ${client.address}: ${causeOf(refused as string)}`)
       if (faultOf(refused as string) !== 'malformed') client.reply('Auth')
-    } else if (waiting.size >= mostWaiting) {
-      warn('busy', `refused a request from ${client.address}: ${mostWaiting} are in progress`)
+    } else if (waiting.size >= maxWaiting) {
+      warn('busy', `refused a request from ${client.address}: ${maxWaiting} are in progress`)
       client.reply('Fail')
     } else {
       waiting.add(socket)
@@ -63,7 +63,7 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
 
   function accept(socket: Socket): void {
     // The oldest connection is closed, so that idle connections cannot lock an operator out.
-    if (reading.size >= mostReading) drop(reading.values().next().value as Socket, `${mostReading} are incomplete`)
+    if (reading.size >= maxReading) drop(reading.values().next().value as Socket, `${maxReading} are incomplete`)
     reading.add(socket)
     const cancel = clock.after(requestMs, () => drop(socket, `no request within ${requestMs / 1000} s`))
     let bytes: Buffer = Buffer.alloc(0)
@@ -76,7 +76,7 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
       countGarbage(chunk.length)
       // A connection carries one request. The socket is paused only if more data arrives, so that a disconnection is still noticed.
       if (!reading.has(socket)) return void socket.pause()
-      bytes = Buffer.concat([bytes, chunk.subarray(0, longestRequest)])
+      bytes = Buffer.concat([bytes, chunk.subarray(0, maxRequestSize)])
       if (bytes.length < lengthOf(bytes)) return
       reading.delete(socket)
       cancel()

@@ -69,16 +69,16 @@ export function withCopy(cib: Element, ticket: string, offered: Element): Elemen
   const clash = ids.find(id => taken.has(id))
   if (clash !== undefined)
     throw new Error(`the receiver already has the id ${clash}, on something that does not depend on ${ticket}`)
-  const brought = new Set(ids)
-  if (brought.size < ids.length) throw new Error('the offer has an id twice')
-  const removed = new Set([...own].flatMap(idsIn).filter(id => !brought.has(id)))
+  const offeredIds = new Set(ids)
+  if (offeredIds.size < ids.length) throw new Error('the offer has an id twice')
+  const removed = new Set([...own].flatMap(idsIn).filter(id => !offeredIds.has(id)))
   for (const one of rest) {
     const needed = referencesOf(one).find(id => removed.has(id))
     if (needed !== undefined)
       throw new Error(`${needed} would be deleted, but ${idOf(one)} of the receiver refers to it`)
   }
   for (const one of partsOf(offered)) {
-    const needed = referencesOf(one).find(id => !brought.has(id) && !taken.has(id))
+    const needed = referencesOf(one).find(id => !offeredIds.has(id) && !taken.has(id))
     if (needed !== undefined) throw new Error(`${idOf(one)} refers to ${needed}, which the receiver has to define`)
   }
   const result = offered.children.reduce((root, section) => withSection(root, own, section), cib)

@@ -4,7 +4,7 @@ import type { Element } from '../../../formats/cib/xml.ts'
 import { idOf } from '../../../policy/edits/tree.ts'
 import { partsOf } from './copy.ts'
 
-export const mostLines = 2000
+export const maxLines = 2000
 
 /** A diff of two copies: each resource or constraint that differs, and its changed lines. Secrets are masked. */
 export function differenceOf(before: Element, after: Element): string[] {
@@ -15,7 +15,7 @@ export function differenceOf(before: Element, after: Element): string[] {
     const verb = !old.has(title) ? 'create' : now.has(title) ? 'modify' : 'delete'
     return changed.length === 0 ? [] : [`${verb} ${title}`, ...changed]
   })
-  const shown = lines.slice(0, mostLines - 1).map(line => masked(line).slice(0, 1000))
+  const shown = lines.slice(0, maxLines - 1).map(line => masked(line).slice(0, 1000))
   return shown.length < lines.length ? [...shown, `and ${lines.length - shown.length} more lines`] : shown
 }
 

@@ -23,10 +23,10 @@ export interface Exchange {
 }
 
 /** Short enough that the two exchanges of `--force` end before `muster ticket` times out. */
-const patienceMs = 25_000
+const replyTimeoutMs = 25_000
 const connectionCheckMs = 1000
 /** Offers in progress, for each sender and ticket: one from its timer, and one from an operator. */
-const mostOpen = 2
+const maxOpenOffers = 2
 
 export function failed(why: string): Response {
   return { outcome: 'Failed', version: [], lines: [why] }
@@ -41,7 +41,7 @@ export function openExchange({ channel, clock, warn, tickets, nameOf, receive }:
     if (!tickets.has(offer.ticket)) return failed(`this member has no ticket ${offer.ticket}`)
     const key = `${from} ${offer.ticket}`
     const count = open.get(key) ?? 0
-    if (count >= mostOpen) return failed('it is still busy with earlier offers')
+    if (count >= maxOpenOffers) return failed('it is still busy with earlier offers')
     open.set(key, count + 1)
     return receive(from, offer).finally(() => open.set(key, (open.get(key) as number) - 1))
   }
@@ -65,7 +65,7 @@ export function openExchange({ channel, clock, warn, tickets, nameOf, receive }:
       const reply = new Promise<Response | undefined>(resolve => waiting.set(key, resolve))
       const cancel = every(clock, connectionCheckMs, () => channel.connected(to) || waiting.get(key)?.(undefined))
       channel.send(to, bytes)
-      return atMost(clock, patienceMs, reply).finally(() => {
+      return atMost(clock, replyTimeoutMs, reply).finally(() => {
         cancel()
         waiting.delete(key)
       })

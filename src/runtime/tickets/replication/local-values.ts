@@ -9,7 +9,7 @@ const marker = 'site-local'
 type Parameter = Pick<LocalValue, 'resource' | 'name'>
 
 /** Removes this site's local values from the copy that is sent. */
-export function withheld(copy: Element, values: readonly LocalValue[]): Element {
+export function withoutLocalValues(copy: Element, values: readonly LocalValue[]): Element {
   checkDeclared(copy, values)
   return mapPairs(copy, (resource, pair) => (declared(values, resource, pair) ? marked(pair, 'true') : pair))
 }
@@ -83,7 +83,7 @@ function pairsByResource(configuration: Element | undefined): Map<string, Elemen
 }
 
 /** Fills this site's local values into an offer. A parameter that only the sender declares keeps its value from `own`. */
-export function localised(offer: Element, values: readonly LocalValue[], own: Element): Element {
+export function withLocalValues(offer: Element, values: readonly LocalValue[], own: Element): Element {
   checkDeclared(offer, values)
   const current = pairsByResource(own)
   return mapPairs(offer, (resource, pair) => {

@@ -1,6 +1,6 @@
 import type { Verdict } from '../../../../gen/config-replication.ts'
 import { largestMessage } from '../../ring/tls/links.ts'
-import { mostLines } from './difference.ts'
+import { maxLines } from './difference.ts'
 
 /** The spec's version vector `Version`: each author's site and state folder, and its count of edits. */
 export type VersionEntries = readonly (readonly [site: number, folder: string, count: number])[]
@@ -28,7 +28,7 @@ export interface Reply extends Envelope {
 }
 
 const format = 1
-const mostAuthors = 1000
+const maxAuthors = 1000
 const verdicts: readonly Verdict[] = ['Proceed', 'InSync', 'Conflict', 'NotOwner', 'NotAccepted', 'NothingDepends']
 const outcomes: readonly unknown[] = [...verdicts, 'Written', 'Failed']
 
@@ -66,12 +66,12 @@ function isWord(value: unknown): value is string {
 }
 
 function isLines(value: unknown): value is string[] {
-  return Array.isArray(value) && value.length <= mostLines && value.every(line => typeof line === 'string')
+  return Array.isArray(value) && value.length <= maxLines && value.every(line => typeof line === 'string')
 }
 
 export function isVersion(value: unknown): value is VersionEntries {
   const isCount = (one: unknown): boolean => Number.isInteger(one) && Number(one) >= 0 && Number(one) < 2 ** 32
   const isEntry = (one: unknown): boolean =>
     Array.isArray(one) && one.length === 3 && isCount(one[0]) && isWord(one[1]) && isCount(one[2])
-  return Array.isArray(value) && value.length <= mostAuthors && value.every(isEntry)
+  return Array.isArray(value) && value.length <= maxAuthors && value.every(isEntry)
 }

@@ -3,7 +3,7 @@ import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import type { ServedHost } from '../../daemon/daemon.ts'
 import { select } from './copy.ts'
-import { withheld } from './local-values.ts'
+import { withoutLocalValues } from './local-values.ts'
 import type { Offer } from './messages.ts'
 import { openReplica, type Replica } from './replica.ts'
 import type { LocalValue } from './settings.ts'
@@ -40,7 +40,7 @@ function replicaOf(root: Element, values: readonly LocalValue[], all = values): 
 }
 
 function offerOf(root: Element, values: readonly LocalValue[], dryRun = true): Offer {
-  const xml = printVerbatim(withheld(select(root, 'shop').copy, values))
+  const xml = printVerbatim(withoutLocalValues(select(root, 'shop').copy, values))
   return { kind: 'offer', id: 'i', ticket: 'shop', version: [], xml, dryRun }
 }
 

@@ -7,7 +7,7 @@ import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import type { ServedHost } from '../../daemon/daemon.ts'
 import { digestOf, partsOf, sections, select, withCopy } from './copy.ts'
 import { differenceOf } from './difference.ts'
-import { localised, markedIn, presentIn, redacted, redactedText, withheld } from './local-values.ts'
+import { markedIn, presentIn, redacted, redactedText, withLocalValues, withoutLocalValues } from './local-values.ts'
 import type { Offer, Reply, VersionEntries } from './messages.ts'
 import { recordIn, withRecord } from './record.ts'
 import type { LocalValue, TicketSettings } from './settings.ts'
@@ -46,7 +46,7 @@ export interface Replica {
 }
 
 /** Pacemaker's version also changes with its status, so a busy cluster can refuse a patch several times. */
-const mostAttempts = 8
+const maxAttempts = 8
 
 /** The model of this code is `ReplicatingSite` in spec/models/config-replication.mu. */
 export function openReplica({ ticket, host, cib, owner, settings, localValues, nameOf }: ReplicaOptions): Replica {
@@ -66,7 +66,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   }
 
   /** Runs steps one at a time. A CIB that was read before another step wrote it would count as an edit. */
-  function inTurn<T>(step: () => T | Promise<T>): Promise<T> {
+  function serialised<T>(step: () => T | Promise<T>): Promise<T> {
     const result = queue.then(step)
     queue = result.catch(() => undefined)
     return result
@@ -85,7 +85,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   }
 
   async function record(): Promise<void> {
-    for (let i = 0; i < mostAttempts; i++) {
+    for (let i = 0; i < maxAttempts; i++) {
       const before = await read()
       const { known, digest } = host.state()[0] as ConfigReplicaState
       const after = withRecord(before, ticket, { version: entriesOf(known), digest })
@@ -103,7 +103,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     const digest = digestOf(copy)
     const { outcome, version } = decide({ kind: 'Publish', owner: owner(), commanded, local: digest })
     if (outcome !== 'Proceed') return outcome as Verdict
-    return { version, digest, left, xml: printVerbatim(withheld(copy, valuesFor(copy))) }
+    return { version, digest, left, xml: printVerbatim(withoutLocalValues(copy, valuesFor(copy))) }
   }
 
   /** Resolves with `undefined` if the CIB changed during the attempt. */
@@ -114,7 +114,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     const { copy: own } = select(before, ticket)
     // A sender of an earlier release includes the holds of its restarts.
     const received = withoutRestartHolds(copyIn(offer.xml))
-    const copy = localised(received, valuesFor(received), own)
+    const copy = withLocalValues(received, valuesFor(received), own)
     const hidden = [...localValues(), ...markedIn(received)]
     const offered = { version: versionOf(offer.version), offered: digestOf(copy) }
     const after = withRecord(withCopy(before, ticket, copy), ticket, { ...offer, digest: offered.offered })
@@ -131,11 +131,11 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   }
 
   async function receive(sender: NodeId, offer: Offer): Promise<Response> {
-    for (let i = 0; i < mostAttempts; i++) {
+    for (let i = 0; i < maxAttempts; i++) {
       const response = await attempt(sender, offer)
       if (response) return response
     }
-    throw new Error(`the CIB changed during each of ${mostAttempts} attempts`)
+    throw new Error(`the CIB changed during each of ${maxAttempts} attempts`)
   }
 
   function acknowledge({ outcome, version }: Response, force: boolean): boolean {
@@ -144,11 +144,11 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   }
 
   return {
-    publish: commanded => inTurn(() => publish(commanded)),
+    publish: commanded => serialised(() => publish(commanded)),
     // Without the record, a member on another node reports a conflict at worst.
-    record: () => inTurn(record).catch(() => undefined),
-    receive: (sender, offer) => inTurn(() => receive(sender, offer)),
-    acknowledge: (reply, force) => inTurn(() => acknowledge(reply, force)),
+    record: () => serialised(record).catch(() => undefined),
+    receive: (sender, offer) => serialised(() => receive(sender, offer)),
+    acknowledge: (reply, force) => serialised(() => acknowledge(reply, force)),
   }
 }
 

@@ -7,7 +7,7 @@ import { idOf } from '../../../policy/edits/tree.ts'
 import { seed, usually } from '../../../testing/random.ts'
 import { digestOf, partsOf, select, withCopy } from './copy.ts'
 import { differenceOf } from './difference.ts'
-import { localised, withheld } from './local-values.ts'
+import { withLocalValues, withoutLocalValues } from './local-values.ts'
 import { decodeMessage, encodeMessage, type Offer } from './messages.ts'
 import { recordIn, withRecord } from './record.ts'
 import { readSettings } from './settings.ts'
@@ -116,16 +116,16 @@ describe('local values', () => {
   const local = (value: string, name = 'ip') => [{ resource: 'a', name, value, at: 'f:2' }]
 
   test('do not leave their site, and survive an offer even where they are not declared', () => {
-    const offer = withheld(site('first', '81'), local('first'))
+    const offer = withoutLocalValues(site('first', '81'), local('first'))
     expect(printVerbatim(offer)).not.toContain('first')
-    expect(digestOf(localised(offer, local('new'), site('old')))).toBe(digestOf(site('new', '81')))
-    expect(digestOf(localised(offer, [], site('old')))).toBe(digestOf(site('old', '81')))
-    expect(() => localised(offer, [], copyOf(cib('')))).toThrow('needs "local a ip = VALUE"')
+    expect(digestOf(withLocalValues(offer, local('new'), site('old')))).toBe(digestOf(site('new', '81')))
+    expect(digestOf(withLocalValues(offer, [], site('old')))).toBe(digestOf(site('old', '81')))
+    expect(() => withLocalValues(offer, [], copyOf(cib('')))).toThrow('needs "local a ip = VALUE"')
   })
 
   test('a misspelt one is refused at both ends', () => {
-    expect(() => withheld(site('x'), local('y', 'ipp'))).toThrow('f:2: a has no parameter ipp')
-    expect(() => localised(site('x'), local('y', 'ipp'), site('y'))).toThrow('f:2: a has no parameter ipp')
+    expect(() => withoutLocalValues(site('x'), local('y', 'ipp'))).toThrow('f:2: a has no parameter ipp')
+    expect(() => withLocalValues(site('x'), local('y', 'ipp'), site('y'))).toThrow('f:2: a has no parameter ipp')
   })
 })
 

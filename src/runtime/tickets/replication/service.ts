@@ -74,7 +74,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   }
 
   /** An outcome that repeats is logged once. */
-  function note(subject: string, result: Omit<SiteReport, 'site'>): void {
+  function logOutcome(subject: string, result: Omit<SiteReport, 'site'>): void {
     const text = outcomeText(result)
       .slice(0, 400)
       .replace(/\p{Cc}/gu, '?')
@@ -87,7 +87,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
     const response = await replica.receive(sender, offer).catch((error: Error) => failed(error.message))
     if (offer.dryRun) return response
     if (response.outcome === 'InSync') await replica.record()
-    note(`${offer.ticket}: replication from ${nameOf(sender)}`, response)
+    logOutcome(`${offer.ticket}: replication from ${nameOf(sender)}`, response)
     return response
   }
 
@@ -102,7 +102,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
     const report: SiteReport = { site: nameOf(to), outcome: reply?.outcome ?? 'Unreachable', lines: reply?.lines ?? [] }
     if (mode === 'dry-run') return report
     if (succeeded(report)) await replica.record()
-    note(`${ticket}: replication to ${report.site}`, report)
+    logOutcome(`${ticket}: replication to ${report.site}`, report)
     offered.set(`${ticket} ${to}`, { digest, until: clock.now() + (succeeded(report) ? recheckMs : retryMs) })
     return report
   }
@@ -134,7 +134,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
       if (when === 'manual' || owners.get(ticket)?.() !== self || (nextRound.get(ticket) ?? 0) > clock.now()) continue
       nextRound.set(ticket, Number.POSITIVE_INFINITY)
       round(ticket, replica, when === 'on-change')
-        .catch((error: Error) => note(`${ticket}: replication`, failed(error.message)))
+        .catch((error: Error) => logOutcome(`${ticket}: replication`, failed(error.message)))
         .finally(() => nextRound.set(ticket, clock.now() + (when === 'on-change' ? pollMs : when)))
     }
   })

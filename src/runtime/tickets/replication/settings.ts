@@ -19,7 +19,7 @@ export type Settings = ReadonlyMap<string, TicketSettings>
 
 export const defaultSettings: TicketSettings = { accept: false, send: 'manual', values: [] }
 
-const mostValues = 100
+const maxValues = 100
 
 /** Reads the file of `--replication`. Throws its first error, with line and cause. */
 export function readSettings(text: string, file: string, tickets: ReadonlySet<string>): Settings {
@@ -69,7 +69,7 @@ function withSetting(before: TicketSettings, words: readonly string[], value: st
       throw new Error('expected "local RESOURCE PARAMETER = VALUE"')
     if (before.values.some(one => one.resource === resource && one.name === name))
       throw new Error(`duplicate value for ${name} of ${resource}`)
-    if (before.values.length === mostValues) throw new Error(`a ticket has at most ${mostValues} local values`)
+    if (before.values.length === maxValues) throw new Error(`a ticket has at most ${maxValues} local values`)
     return { ...before, values: [...before.values, { resource, name, value, at }] }
   }
   if (words.join(' ') === 'accept') {
