@@ -6,8 +6,8 @@ import { inSlice } from '../host/slices.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
+import { authenticateSatellite } from './handshake.ts'
 import { type CloseReason, Link } from './link.ts'
-import { authenticateSatellite } from './meeting.ts'
 
 /** The connections of a parent. Sending `Hello` opens one, and sending `Release` closes it; the machine decides both. */
 export interface ParentLinks {

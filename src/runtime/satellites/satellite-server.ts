@@ -5,8 +5,8 @@ import { countGarbage, countRequest } from '../host/garbage.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
+import { authenticateParent } from './handshake.ts'
 import { type CloseReason, Link } from './link.ts'
-import { authenticateParent } from './meeting.ts'
 
 /** The limit on unauthenticated connections. Beyond it the oldest is closed, so that they cannot lock a parent out. */
 export const maxUnauthenticated = 128

@@ -6,8 +6,8 @@ import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import type { Cib } from './cib.ts'
 import { absenceTexts, cibCalls } from './cib-calls.ts'
-import { createTicketLog } from './narration.ts'
 import type { Site } from './site.ts'
+import { createTicketLog } from './ticket-log.ts'
 import { type TicketView, viewOf } from './view.ts'
 
 export interface TicketOptions {
