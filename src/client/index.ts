@@ -46,6 +46,7 @@ export async function connectGroup({ socket, onEvent, pid = process.pid }: Group
     join: group => enqueue({ do: 'join', group, pid }),
     leave: () => enqueue({ do: 'leave' }),
     send: body => send('send', body),
-    ...{ closed, close },
+    closed,
+    close,
   }
 }

@@ -55,6 +55,7 @@ export async function connectViews({ socket, onEvent }: ViewsOptions): Promise<V
     leave: () => sendNow({ do: 'view-leave' }),
     send: body => send('view-send', body),
     name: node => sendNow({ do: 'view-name', node }),
-    ...{ closed, close },
+    closed,
+    close,
   }
 }

@@ -26,7 +26,7 @@ export interface Connections {
 }
 
 /** Limits on the bytes of queued events, for one client and for all. The first holds two of cpg's largest messages. */
-export const queueLimits = { client: 40 * 2 ** 20, all: 128 * 2 ** 20 } as const
+const queueLimits = { client: 40 * 2 ** 20, all: 128 * 2 ** 20 } as const
 /** The bytes of memory that a queued event takes in addition to its content. */
 const eventOverhead = 128
 /** The libraries wait for each response, so only a faulty client has several outstanding. */

@@ -152,7 +152,9 @@ export function openServer(qb: Libqb, { name, admit, serveChannel }: ServerOptio
   }
 
   const server = qb.create(
-    ...[name, 0, sharedMemory],
+    name,
+    0,
+    sharedMemory,
     BigUint64Array.of(
       qb.callback([pointer, 'uint', 'uint'], accept),
       qb.callback([pointer], created),

@@ -1,9 +1,10 @@
 /** The values of cs_error_t, under the names that the machines use in their answers. */
+// biome-ignore format: a table of constants
 export const errors = {
-  ...{ Ok: 1, Library: 2, Version: 3, Init: 4, Timeout: 5, TryAgain: 6, InvalidParam: 7, NoMemory: 8, BadHandle: 9 },
-  ...{ Busy: 10, Access: 11, NotExist: 12, NameTooLong: 13, Exist: 14, NoSpace: 15, Interrupt: 16, NameNotFound: 17 },
-  ...{ NoResources: 18, NotSupported: 19, BadOperation: 20, FailedOperation: 21, MessageError: 22, QueueFull: 23 },
-  ...{ BadFlags: 25, TooBig: 26, NoSections: 27, Security: 100 },
+  Ok: 1, Library: 2, Version: 3, Init: 4, Timeout: 5, TryAgain: 6, InvalidParam: 7, NoMemory: 8, BadHandle: 9,
+  Busy: 10, Access: 11, NotExist: 12, NameTooLong: 13, Exist: 14, NoSpace: 15, Interrupt: 16, NameNotFound: 17,
+  NoResources: 18, NotSupported: 19, BadOperation: 20, FailedOperation: 21, MessageError: 22, QueueFull: 23,
+  BadFlags: 25, TooBig: 26, NoSections: 27, Security: 100,
 } as const
 export type CsError = keyof typeof errors
 

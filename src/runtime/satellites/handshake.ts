@@ -79,8 +79,8 @@ export function deriveCiphers(side: keyof Ends, key: Authkey, ends: Ends, greete
   }
   const between = (from: keyof Ends, to: keyof Ends) =>
     direction('aes256', key, {
-      ...{ key: key.id, sender: ends[from], receiver: ends[to] },
-      ...{ sending: sessions[from], receiving: sessions[to] },
+      key: key.id, sender: ends[from], receiver: ends[to],
+      sending: sessions[from], receiving: sessions[to],
     })
   const other = side === 'parent' ? 'satellite' : 'parent'
   return { out: between(side, other), into: between(other, side) }

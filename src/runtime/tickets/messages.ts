@@ -4,9 +4,10 @@ import { rec } from '../../core/value.ts'
 import { type Datagram, noOne } from './wire.ts'
 
 /** Maps the messages of `spec/ticket.mu` to booth's command codes. */
+// biome-ignore format: a table of constants
 const commands = {
-  ...{ AskStatus: 'Stat', MyIndex: 'MIdx', RequestVote: 'RVot', VoteFor: 'VtFr', Heartbeat: 'HrtB', Update: 'UpdE' },
-  ...{ Revoke: 'Revk', Ack: 'Ack.', Rejected: 'RJC!', Forward: 'Fwd?', Forwarded: 'Fwd!' },
+  AskStatus: 'Stat', MyIndex: 'MIdx', RequestVote: 'RVot', VoteFor: 'VtFr', Heartbeat: 'HrtB', Update: 'UpdE',
+  Revoke: 'Revk', Ack: 'Ack.', Rejected: 'RJC!', Forward: 'Fwd?', Forwarded: 'Fwd!',
 } as const
 const requests = { OfHeartbeat: 'HrtB', OfUpdate: 'UpdE', OfRevoke: 'Revk' } as const
 const reasons = { Admin: 'Admn', TicketLost: 'TLst', Reacquire: 'Racq', StepDown: 'Spdn' } as const
@@ -35,7 +36,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
   const kind = message.kind as keyof typeof commands
   const owner = ['RequestVote', 'Heartbeat', 'Update'].includes(kind) ? self : fields.leader
   const request = {
-    ...{ MyIndex: 'Stat', VoteFor: fields.leader === null ? '' : 'RVot', Rejected: 'RVot' },
+    MyIndex: 'Stat', VoteFor: fields.leader === null ? '' : 'RVot', Rejected: 'RVot',
     Ack: requests[fields.request as keyof typeof requests],
   }
   const { offer } = message as { readonly offer?: Offer | null }
@@ -53,7 +54,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
   }
   const valid = Number(fields.validFor ?? 0)
   return {
-    ...{ from: self, cmd: commands[kind], ticket, leader: (owner as number | null | undefined) ?? noOne },
+    from: self, cmd: commands[kind], ticket, leader: (owner as number | null | undefined) ?? noOne,
     request: request[kind as keyof typeof request] ?? '',
     options: Number(fields.round ?? fields.drained ?? fields.vacant ?? 0),
     reason: kind === 'Revoke' ? 'Admn' : fields.blank ? blank : (reasons[fields.reason as keyof typeof reasons] ?? ''),

@@ -65,7 +65,7 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
   const outlet = createOutlet()
   const receivers: { ticket?: Receive; configuration?: Receive } = {}
   const links = await daemon.system.openLinks({
-    ...{ ...tls, self, addresses },
+    ...tls, self, addresses,
     receive: (from, channel, bytes) => receivers[channel]?.(from, bytes),
     log: text => daemon.log('tls', text),
   })

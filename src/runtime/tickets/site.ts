@@ -100,15 +100,8 @@ function surveyFor(ticket: string, { partition, grants }: Survey): ClusterSurvey
 }
 
 function takeOver(ticket: string, found: Survey, stored: Settings): TakeOver {
-  const {
-    bid,
-    attributes = [],
-    revoked = null,
-    revoking = false,
-    inUse = false,
-    lastOwned = null,
-    granted = false,
-  } = stored
+  const { bid, attributes = [], revoked = null, revoking = false } = stored
+  const { inUse = false, lastOwned = null, granted = false } = stored
   const settings = rec({
     bid: bid ? rec({ value: bid.value, failback: bid.failback }) : null,
     attributes: mapOf(attributes),

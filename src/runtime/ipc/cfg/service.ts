@@ -9,9 +9,10 @@ import { logFile } from './log-file.ts'
 import { nodeAddresses, nodeStatus, ringStatus, ringView } from './status.ts'
 
 /** The ids of requests and of their responses (ipc_cfg.h). */
+// biome-ignore format: a table of constants
 const requests = {
-  ...{ ringStatus: 0, ringReenable: 1, kill: 2, shutdown: 3, reply: 4, addresses: 5, localNode: 6, reload: 7 },
-  ...{ reopenLogs: 8, nodeStatus: 9, track: 10, untrack: 11 },
+  ringStatus: 0, ringReenable: 1, kill: 2, shutdown: 3, reply: 4, addresses: 5, localNode: 6, reload: 7,
+  reopenLogs: 8, nodeStatus: 9, track: 10, untrack: 11,
 } as const
 const responses = { ringReenable: 1, track: 2, untrack: 3, localNode: 12, reopenLogs: 15 } as const
 const calls: Readonly<Record<CfgCall, number>> = { KillCall: 8, ShutdownCall: 9, ReplyCall: 13, ReloadCall: 14 }

@@ -140,14 +140,12 @@ function notification({ clientHandle }: Track, change: Change): Buffer {
   const { key } = change
   const [now, old] = [change.now?.bytes ?? noBytes, change.old?.bytes ?? noBytes]
   return message(9, 'Ok', 336 + now.length + old.length, {
-    ...{
-      24: clientHandle,
-      32: key.length,
-      40: key,
-      296: kindOf(change),
-      304: typeCode(change.now),
-      312: typeCode(change.old),
-    },
-    ...{ 320: now.length, 328: old.length, 336: Buffer.concat([now, old]) },
+    24: clientHandle,
+    32: key.length,
+    40: key,
+    296: kindOf(change),
+    304: typeCode(change.now),
+    312: typeCode(change.old),
+    320: now.length, 328: old.length, 336: Buffer.concat([now, old]),
   })
 }

@@ -6,13 +6,15 @@ import { longestGroup } from '../../../formats/group-name.ts'
 import { type Field, MalformedRequest, message, type Request } from '../wire.ts'
 
 /** The ids of ipc_cpg.h. */
+// biome-ignore format: a table of constants
 export const requests = {
-  ...{ join: 0, leave: 1, mcast: 2, membership: 3, localGet: 4, iterationInitialize: 5, iterationNext: 6 },
-  ...{ iterationFinalize: 7, finalize: 8, partialMcast: 12 },
+  join: 0, leave: 1, mcast: 2, membership: 3, localGet: 4, iterationInitialize: 5, iterationNext: 6,
+  iterationFinalize: 7, finalize: 8, partialMcast: 12,
 } as const
+// biome-ignore format: a table of constants
 export const responses = {
-  ...{ join: 0, leave: 1, membership: 3, confchg: 4, deliver: 5, localGet: 7, iterationInitialize: 9 },
-  ...{ iterationNext: 10, iterationFinalize: 11, finalize: 12, totemConfchg: 13, partialDeliver: 17, partialSend: 18 },
+  join: 0, leave: 1, membership: 3, confchg: 4, deliver: 5, localGet: 7, iterationInitialize: 9,
+  iterationNext: 10, iterationFinalize: 11, finalize: 12, totemConfchg: 13, partialDeliver: 17, partialSend: 18,
 } as const
 export const fragmentTypes = { first: 1, continued: 2, last: 3 } as const
 

@@ -30,9 +30,10 @@ export interface Client {
 }
 
 /** booth's codes for a `Result` of the spec. Any other is `Fail`, and the log has the cause. */
-export const resultCodes: Readonly<Record<string, string>> = {
-  ...{ Success: '', Pending: 'Pend', Overgrant: 'Over', Idle: 'Tidl', Redirect: 'Redr' },
-  ...{ HandlerFailed: 'XPrg', PrerequisiteFailed: 'APrq', More: 'More', Revoking: 'More' },
+// biome-ignore format: a table of constants
+const resultCodes: Readonly<Record<string, string>> = {
+  Success: '', Pending: 'Pend', Overgrant: 'Over', Idle: 'Tidl', Redirect: 'Redr',
+  HandlerFailed: 'XPrg', PrerequisiteFailed: 'APrq', More: 'More', Revoking: 'More',
 }
 
 const pollMs = 100

@@ -14,9 +14,10 @@ export interface ClientRequest {
   readonly stamp: Stamp
 }
 
+// biome-ignore format: a table of constants
 const verbs = {
-  ...{ CLst: 'list', Peer: 'peers', CGnt: 'grant', CRvk: 'revoke' },
-  ...{ ASet: 'set', AGet: 'get', ADel: 'delete', ALst: 'attributes' },
+  CLst: 'list', Peer: 'peers', CGnt: 'grant', CRvk: 'revoke',
+  ASet: 'set', AGet: 'get', ADel: 'delete', ALst: 'attributes',
 } as const
 const valueSize = 128
 const attributeSize = 2 * sizes.name + valueSize
