@@ -60,7 +60,7 @@ afterAll(async () => {
 interface Person extends Member {
   readonly client: GroupClient
   readonly events: GroupEvent[]
-  /** What it was told since, one word each. */
+  /** The events since the last call, as one string each. */
   readonly said: () => string[]
 }
 const people: Person[] = []
@@ -93,7 +93,7 @@ async function until(what: () => boolean): Promise<void> {
   }
 }
 
-/** All are in the group and know it. */
+/** All clients have joined the group and received its configuration. */
 async function together(group: string, ...all: Person[]): Promise<void> {
   for (const one of all) await one.client.join(group)
   await until(() =>
@@ -130,7 +130,7 @@ describe('clients of process groups on three nodes', () => {
       )
   })
 
-  test('leave, or hang up, and the others are told why', async () => {
+  test('leave or disconnect, and the others receive the reason', async () => {
     const [a, b, c] = [await person(1, 1), await person(2, 2), await person(3, 3)] as const
     await together('leaving', a, b, c)
     await b.client.leave()
@@ -140,12 +140,12 @@ describe('clients of process groups on three nodes', () => {
     await until(() => a.said().at(-1) === '[1:1] -[3:3 procdown] +[]')
     expect(a.said()).toContain('1:1 without you')
     expect(b.said()).not.toContain('1:1 without you')
-    // Who left may come again, over the same connection.
+    // A client that left can rejoin over the same connection.
     await b.client.join('leaving')
     await until(() => a.said().at(-1) === '[1:1 2:2] -[] +[2:2 join]')
   })
 
-  test('of other groups hear nothing', async () => {
+  test('receive nothing from other groups', async () => {
     const [a, b] = [await person(1, 1), await person(1, 2)] as const
     await a.client.join('one')
     await b.client.join('zwei · 二')
@@ -171,7 +171,7 @@ describe('clients of process groups on three nodes', () => {
       expect(bodies(one).some(got => got.length === body.length && got.every((x, i) => x === body[i]))).toBe(true)
   })
 
-  test('are refused what they may not do', async () => {
+  test('get an error for a request that is not allowed', async () => {
     const [a, b] = [await person(1, 1), await person(1, 1)] as const
     await expect(a.client.send(bytes('x'))).rejects.toMatchObject({ refusal: 'NotExist' })
     await expect(a.client.leave()).rejects.toMatchObject({ refusal: 'NotExist' })
@@ -186,7 +186,7 @@ describe('clients of process groups on three nodes', () => {
     expect(b.said()).toEqual(['[1:1] -[] +[1:1 join]'])
   })
 
-  test('that send nonsense are answered, and nobody else is disturbed', async () => {
+  test('get an error for invalid input, which does not affect other clients', async () => {
     const a = await person(1, 1)
     await together('calm', a)
     const socket = createConnection(socketOf(1))
@@ -208,7 +208,7 @@ describe('clients of process groups on three nodes', () => {
     await until(() => a.said().includes('1:1 still here'))
   })
 
-  test('may speak in frames by hand, beside one that speaks in lines', async () => {
+  test('can use raw frames while another client uses lines', async () => {
     const a = await person(1, 1)
     await together('by hand', a)
     const framed = createConnection(socketOf(2))
@@ -248,7 +248,7 @@ describe('clients of process groups on three nodes', () => {
     inLines.destroy()
   })
 
-  test('are told of nodes that are lost and found, and go on with who is left', async () => {
+  test('are notified when nodes leave and return, and continue with the remaining members', async () => {
     const all = [await person(1, 1), await person(2, 2), await person(3, 3)] as const
     const [a, b, c] = all
     await together('apart', ...all)
@@ -271,7 +271,7 @@ describe('clients of process groups on three nodes', () => {
     expect(rings(a).at(-1)?.members).toEqual([1, 2, 3])
   })
 
-  test('can be what its page shows', () => {
+  test('work as in the example of the manual', () => {
     const root = path.resolve(import.meta.dirname, '..', '..')
     const page = readFileSync(path.join(root, 'src/docs/run/applications.md'), 'utf8')
     const example = /```js\n(import \{ connectGroup \}[\s\S]*?)```/.exec(page)?.[1] ?? ''

@@ -15,7 +15,7 @@ afterEach(() => {
 })
 let sockets = 0
 
-/** What stands in for a node: `serve` gets each connection. */
+/** A fake node: `serve` gets each connection. */
 async function standIn(serve: (socket: Socket) => void): Promise<string> {
   const socket = path.join(folder, `s${sockets++}`)
   const server = createServer(serve)
@@ -24,7 +24,7 @@ async function standIn(serve: (socket: Socket) => void): Promise<string> {
   return socket
 }
 
-/** One that speaks in frames: what it is asked to send, and what it answers to that. */
+/** A fake node that supports frames, with the requests that it receives and its answers. */
 async function speaking(answer: (bodies: readonly string[]) => object) {
   const asked: (readonly string[])[] = []
   const socket = await standIn(peer => {
@@ -64,7 +64,7 @@ describe('a connection', () => {
     const short = await standIn(peer => peer.destroy())
     await expect(connectGroup({ ...options, socket: short })).rejects.toThrow()
   })
-  test('puts together what waits for one answer, up to 256 messages or 100,000 bytes', async () => {
+  test('batches queued messages, up to 256 messages or 100,000 bytes', async () => {
     const { client, asked } = await speaking(bodies => ({ result: 'Ok', taken: bodies.length }))
     const sizes = [1, ...Array<number>(600).fill(10), 60_000, 30_000, 30_000, 300_000, 1]
     await Promise.all(sizes.map(size => client.send(Buffer.alloc(size, 'x'))))
@@ -72,7 +72,7 @@ describe('a connection', () => {
     expect(asked.flat().map(body => body.length)).toEqual(sizes)
     await client.close()
   })
-  test('sends what the bytes were when it was called', async () => {
+  test('sends the bytes as they were at the time of the call', async () => {
     const { client, asked } = await speaking(bodies => ({ result: 'Ok', taken: bodies.length }))
     const body = Buffer.from('before')
     const sent = [client.send(body), client.send(body)]
@@ -81,7 +81,7 @@ describe('a connection', () => {
     expect(asked).toEqual([['before'], ['before']])
     await client.close()
   })
-  test('asks again soon, then seldom, and soon again once something was taken', async () => {
+  test('retries with a backoff, which is reset when a message is accepted', async () => {
     const full = (taken: number) => ({ result: 'TryAgain', taken })
     const answers = [{ result: 'Ok', taken: 1 }, ...Array(10).fill(full(0)), full(1), full(0)]
     const { client, asked } = await speaking(bodies => answers.shift() ?? { result: 'Ok', taken: bodies.length })
@@ -93,7 +93,7 @@ describe('a connection', () => {
     expect(asked.map(one => one.join(' '))).toEqual(['first', ...Array(11).fill('a b'), 'b', 'b'])
     await client.close()
   })
-  test('refuses by itself what no frame holds', async () => {
+  test('refuses a message that is too large for a frame without sending it', async () => {
     const { client, asked } = await speaking(() => ({ result: 'Ok', taken: 1 }))
     await expect(client.send(new Uint8Array(3_000_000))).rejects.toMatchObject({ refusal: 'TooBig' })
     await client.send(new Uint8Array(1_047_552))

@@ -21,7 +21,7 @@ async function node(...lines: readonly object[]): Promise<string> {
   return path.join(folder, 'control')
 }
 
-test('reports each verdict once, no ring without one, and no quorum when the node is gone', async () => {
+test('reports each change once, skips undecided rings, and reports no quorum when the node disconnects', async () => {
   const [first, second] = [
     { quorate: true, ring: '1.9', members: [{ node: 1 }, { node: 2 }] },
     { quorate: true, ring: '1.d', members: [{ node: 1 }] },

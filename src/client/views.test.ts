@@ -81,7 +81,7 @@ async function person({ home }: Cluster, node: NodeId): Promise<Person> {
   return one
 }
 
-/** Nobody of one side hears anybody of another. */
+/** Partitions the network into these sides. */
 async function split({ nodes }: Cluster, ...sides: NodeId[][]): Promise<void> {
   await Promise.all(
     nodes.map(node => {
@@ -122,8 +122,8 @@ async function statusOf({ of }: Cluster, id: NodeId): Promise<Status> {
   return (await of(id).ask({ do: 'status' })) as unknown as Status
 }
 
-/** All that is recorded is as the specs have it, and what they promise of views held. */
-async function stopAndJudge({ nodes, traces }: Cluster, lives: number, crashes: number, model?: string): Promise<void> {
+/** Checks that the traces conform to the specs, and that the properties of views hold. */
+async function stopAndCheck({ nodes, traces }: Cluster, lives: number, crashes: number, model?: string): Promise<void> {
   for (const one of people.splice(0)) await one.client.close()
   for (const node of nodes) await node.stop()
   const judged = conform(traces, await lawsOf(program, model))
@@ -132,7 +132,7 @@ async function stopAndJudge({ nodes, traces }: Cluster, lives: number, crashes: 
 }
 
 describe('a group with views on three nodes', () => {
-  test('goes on in the part with quorum, evicts who comes back dirty, and takes it in clean', async () => {
+  test('continues in the quorate partition, evicts a process that returns dirty, and readmits it clean', async () => {
     const run = await cluster(3)
     const [a, b, c] = [await person(run, 1), await person(run, 2), await person(run, 3)] as const
     for (const one of [a, b, c]) await one.client.join('db')
@@ -142,7 +142,7 @@ describe('a group with views on three nodes', () => {
     await until(() => [a, b, c].every(one => heard(one).at(-1) === '1 to all'))
     const together = viewOf(a)
 
-    // Apart: the lesser side is blocked and keeps what it would say; the other goes on without it.
+    // During the partition, the minority is blocked and queues its messages; the majority continues.
     await split(run, [1, 2], [3])
     await until(() => inView(a, 1, 2) && inView(b, 1, 2))
     await until(() => lastOf(c)?.event === 'blocked')
@@ -162,7 +162,7 @@ describe('a group with views on three nodes', () => {
     const shown = await muster('status', '--state', run.home(3))
     expect(shown.stdout).toMatch(/group state +blocked: no-quorum\nlocal process +dirty\n/)
 
-    // Together again: its state is not theirs.
+    // After the merge, the minority's state is out of date.
     await heal(run)
     await until(() => lastOf(c)?.event === 'unsent')
     expect(last(c, 'evicted')).toMatchObject({
@@ -178,7 +178,7 @@ describe('a group with views on three nodes', () => {
     await expect(c.client.join('db', together)).rejects.toMatchObject({ refusal: 'Access' })
     await until(() => inView(a, 1, 2) && viewOf(a).generation === apart.generation + 1)
 
-    // It starts anew.
+    // The process restarts.
     await c.client.join('db')
     await until(() => [a, b, c].every(one => inView(one, 1, 2, 3)))
     const anew = viewOf(c)
@@ -188,7 +188,7 @@ describe('a group with views on three nodes', () => {
     await c.client.send(bytes('again'))
     await until(() => [a, b, c].every(one => heard(one).at(-1) === '3 again'))
     expect(heard(a)).toEqual(['1 to all', '2 to two', '3 again'])
-    // All that a process is told of membership has its place in one order.
+    // All membership events of a process are totally ordered.
     for (const { events } of [a, b, c]) {
       const stamps = events.flatMap(one => ('stamp' in one ? [one.stamp] : []))
       const order = ({ ring, round, position }: (typeof stamps)[number]) =>
@@ -196,10 +196,10 @@ describe('a group with views on three nodes', () => {
       const sorted = stamps.map(order).sort((x, y) => x[0] - y[0] || x[1] - y[1] || x[2] - y[2])
       expect(stamps.map(order)).toEqual(sorted)
     }
-    await stopAndJudge(run, 3, 0)
+    await stopAndCheck(run, 3, 0)
   })
 
-  test.runIf(thorough)('tells a process that outlives its node who went on without it', async () => {
+  test.runIf(thorough)('reports to a process that outlives its node which members continued without it', async () => {
     const run = await cluster(3)
     const [a, b, c] = [await person(run, 1), await person(run, 2), await person(run, 3)] as const
     for (const one of [a, b, c]) await one.client.join('db')
@@ -219,11 +219,11 @@ describe('a group with views on three nodes', () => {
     await back.client.join('db')
     await until(() => inView(back, 1, 2, 3) && inView(a, 1, 2, 3))
     expect(last(back, 'view')?.joined).toEqual([3])
-    await stopAndJudge(run, 4, 1)
+    await stopAndCheck(run, 4, 1)
   })
 
   test.runIf(thorough)(
-    'has one process on a node, which may leave and come with what it has, and hang up',
+    'has one process on each node, which can leave, rejoin with its state, and disconnect',
     async () => {
       const run = await cluster(3)
       const [a, b, other] = [await person(run, 1), await person(run, 2), await person(run, 2)] as const
@@ -262,11 +262,11 @@ describe('a group with views on three nodes', () => {
       expect(bodies(a)).toContain(`2 ${Buffer.from(body).toString('base64')}`)
       await other.client.close()
       await until(() => inView(a, 1))
-      await stopAndJudge(run, 3, 0)
+      await stopAndCheck(run, 3, 0)
     },
   )
 
-  test('takes hostile requests for what they are, and can be what their page shows', async () => {
+  test('refuses invalid requests, and works as in the example of the manual', async () => {
     const run = await cluster(1)
     const a = await person(run, 1)
     await a.client.join('db')
@@ -303,7 +303,7 @@ describe('a group with views on three nodes', () => {
     await a.client.send(bytes('still here'))
     await until(() => heard(a).includes('1 still here'))
     await a.client.close()
-    // What the page shows.
+    // The example of the manual.
     const root = path.resolve(import.meta.dirname, '..', '..')
     const page = readFileSync(path.join(root, 'src/docs/run/applications.md'), 'utf8')
     const example = /```js\n(import \{ connectViews \}[\s\S]*?)```/.exec(page)?.[1] ?? ''
@@ -316,7 +316,7 @@ describe('a group with views on three nodes', () => {
 })
 
 describe('a group with views on two nodes', () => {
-  test('waits until it is told who is fenced', async () => {
+  test('is blocked until the fencing of a node is confirmed', async () => {
     const run = await cluster(2, 'two_node: 1')
     const [a, b] = [await person(run, 1), await person(run, 2)] as const
     for (const one of [a, b]) await one.client.join('db')
@@ -331,12 +331,12 @@ describe('a group with views on two nodes', () => {
     expect(last(b, 'evicted')?.reason).toBe('behind')
     await b.client.join('db')
     await until(() => inView(a, 1, 2) && inView(b, 1, 2))
-    await stopAndJudge(run, 2, 0, 'Pair2')
+    await stopAndCheck(run, 2, 0, 'Pair2')
   })
 })
 
 describe('a group with views of some nodes', () => {
-  test.runIf(thorough)('needs most of them beside quorum, and lets the others be', async () => {
+  test.runIf(thorough)('needs quorum and a majority of its nodes, and ignores the other nodes', async () => {
     const run = await cluster(3, '', ['--view-nodes', '1,2'], [1, 2])
     const [a, b] = [await person(run, 1), await person(run, 2)] as const
     for (const one of [a, b]) await one.client.join('db')
@@ -349,12 +349,12 @@ describe('a group with views of some nodes', () => {
     await until(() => [a, b].every(one => lastOf(one)?.event === 'blocked'))
     expect(last(a, 'blocked')?.reason).toBe('no-quorum')
     expect((await statusOf(run, 1)).quorate).toBe(true)
-    // Neither had quorum all along: somebody has to say who goes on.
+    // Neither had quorum all along: an administrator has to choose the partition that continues.
     await heal(run)
     await until(() => [a, b].every(one => last(one, 'blocked')?.reason === 'several-dirty'))
     await b.client.name(1)
     await until(() => inView(a, 1) && lastOf(b)?.event === 'evicted')
     expect(last(b, 'evicted')?.reason).toBe('not-named')
-    await stopAndJudge(run, 3, 0)
+    await stopAndCheck(run, 3, 0)
   })
 })

@@ -5,7 +5,7 @@ import type { Named } from '../../core/machine.ts'
 import { initialState, nodeStep } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf } from '../../core/value.ts'
 
-/** Parents on a ring that delivers each word at once. Nobody answers their `Hello`. */
+/** Parents on a ring that delivers each message at once. No satellite answers their `Hello`. */
 function cluster(ids: readonly number[], satellites: readonly number[], limits = {}) {
   const config = {
     Parent: { satellites: mapOf(satellites.map(id => [id, new List([])] as const)), window: 4, ...limits },
@@ -49,7 +49,7 @@ test('a claim that a new ring cuts short is made again by the same parent', () =
   expect([1, 2, 3].map(courted)).toEqual([[], [101], [102]])
 })
 
-test('while claims come to their end, however slowly, the window is not given up', () => {
+test('the window of claims does not time out while claims complete, however slowly', () => {
   const { install, hear, courted, timers } = cluster([1], [101, 102, 103, 104, 105])
   install([1])
   timers.length = 0

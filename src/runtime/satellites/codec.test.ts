@@ -9,7 +9,7 @@ import { codecOf } from './codec.ts'
 const [toSatellite, toParent] = [codecOf(Satellite as unknown as AnyMachine), codecOf(Parent as unknown as AnyMachine)]
 const place = rec({ ring: rec({ rep: 1, seq: 8 }), index: 3, part: null })
 
-test('messages with a body come back as they were, whatever its bytes', () => {
+test('messages with any body survive encoding and decoding', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), bytes => {
       const body = Buffer.from(bytes).toString('latin1')
@@ -22,7 +22,7 @@ test('messages with a body come back as they were, whatever its bytes', () => {
   )
 })
 
-test('random bytes, and changed ones, are no message or another one, and never throw', () => {
+test('random or corrupted bytes decode to nothing or to another message, and never throw', () => {
   const good = toParent.encode(rec({ kind: 'Welcome', bond: place, life: 1, last: null, own: setOf([]) }))
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(good.length - 1), fc.nat(255), (bytes, at, to) => {

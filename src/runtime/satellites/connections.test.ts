@@ -130,7 +130,7 @@ test('an oversized frame is not read', async () => {
   await counted({ 'parent frame too long': 1 })
 })
 
-/** A parent that has said `Hello` to a server of the test's. */
+/** A parent that has sent `Hello` to a server of the test's. */
 async function parent() {
   const [count, lost] = [counters(), [] as unknown[]]
   const server = createServer().listen(0, address)
@@ -179,7 +179,7 @@ test('a parent does not read an oversized frame', async () => {
   await counted('frame too long')
 })
 
-test('a parent reads nothing behind a replayed answer', async () => {
+test('a parent reads nothing after a replayed answer', async () => {
   const { socket, counted } = await parent()
   const recorded = answer(key, greeting(key, ends, nonce), nonce)
   expect(recorded).toHaveLength(sizes.answer)

@@ -25,7 +25,7 @@ test('both sides prove that they have the key', () => {
   expect(verifySatellite(key, greeted, answered)).toBe(true)
   expect(verifySatellite(other, greeted, answered)).toBe(false)
   expect(verifyParent(key, greeted, answered, proofOfParent(key, greeted, answered))).toBe(true)
-  // What the satellite said is no proof for a parent.
+  // The satellite's proof is not valid as the parent's.
   expect(verifyParent(key, greeted, answered, answered.subarray(32))).toBe(false)
 })
 

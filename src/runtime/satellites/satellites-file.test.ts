@@ -4,7 +4,7 @@ import { againstRing, parseSatellites } from './satellites-file.ts'
 const parse = (text: string) => parseSatellites(text, 'satellites')
 
 describe('the file of satellites', () => {
-  test('says who listens where, and whom it prefers', () => {
+  test('gives the address and preferred parents of each satellite', () => {
     const read = parse('# ours\nkey key\nsatellite 101 10.0.1.1:5420 2 1 # near\nsatellite 102 [::1]:5420\n')
     if ('wrong' in read) throw new Error(read.wrong.join())
     expect([...read.satellites.values()]).toEqual([

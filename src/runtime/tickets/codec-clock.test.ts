@@ -14,7 +14,7 @@ function world() {
   return { time, member, talk: (a: Member, b: Member) => reaches(a, b) && reaches(b, a) }
 }
 
-test.each([hour, -hour])('members keep talking after a step of %d ms, for days', step => {
+test.each([hour, -hour])('members accept each other after a clock step of %d ms, for days', step => {
   const { time, member, talk } = world()
   const [a, b] = [member(), member()]
   expect(talk(a, b)).toBe(true)

@@ -74,7 +74,7 @@ describe('datagrams of booth', () => {
     )
   })
 
-  test('any bytes come to a message or a reason', () => {
+  test('any bytes decode to a message or a reason for refusal', () => {
     const whole = encodeDatagram({
       from: 1,
       cmd: 'HrtB',
@@ -101,7 +101,7 @@ describe('datagrams of booth', () => {
     )
   })
 
-  test('with a key, one bit that is another is refused, and so is an old one', () => {
+  test('with a key, a datagram with a flipped bit or an old timestamp is refused', () => {
     const sent = codec({ key }).encode(ofTicket('shop', rec({ kind: 'Revoke', term: 0 })), 1)
     const bytes = 'bytes' in sent ? Buffer.from(sent.bytes) : Buffer.alloc(0)
     expect(codec({ key, now: () => 2_000_000 }).decode(bytes)).toMatchObject({ refused: 'too old, or clocks differ' })

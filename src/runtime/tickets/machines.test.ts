@@ -14,7 +14,7 @@ import { viewOf } from './view.ts'
 const machines = await generatedMachines(memberMachines)
 const run = { seed: 1, numRuns: 200 }
 
-/** The member at this place of a booth.conf, with timers that never fire. */
+/** The member at this position in a booth.conf, with timers that never fire. */
 function member(place: number, keys = '') {
   const text = `site = 10.0.0.1\nsite = 10.0.0.2\narbitrator = 10.0.0.3\nticket = shop\nacquire-after = 60\n${keys}\n`
   const conf = readBoothConf(text, 'booth.conf').conf as BoothConf

@@ -47,7 +47,7 @@ async function results(client: TestClient): Promise<number[]> {
   return client.responses.map(one => one.u32(16))
 }
 
-test('silence is a veto after cfg.shutdown_timeout, and a second yes does not stand in for it', async () => {
+test('no reply within cfg.shutdown_timeout is a veto, even if another client agrees twice', async () => {
   const { clock, sent, client } = served()
   const [eager, silent, operator] = [client(), client(), client()]
   for (const one of [eager, silent]) one.ask(track)

@@ -25,7 +25,7 @@ function server() {
 }
 
 describe('the requests of libcmap', () => {
-  test('get gives the length without room, and refuses too little room', () => {
+  test('get returns only the length for a buffer size of 0, and refuses a buffer that is too small', () => {
     const { ask, set } = server()
     set('a.text', { type: 'str', bytes: Buffer.from('abc') })
     const [length, small, whole] = [0n, 3n, 2n ** 63n].map(room => ask(2, 'a.text', 288, { 280: room }))

@@ -73,7 +73,7 @@ test("the groups of Muster's own services are refused", () => {
   expect(served().member(1, 'muster-resources-3').joined).toBe(errors.Access)
 })
 
-test('multicasts that the ring has no room for are kept, in order, and go before the leave of a client that died', async () => {
+test('multicasts are queued in order while the ring is full, and precede the leave of a dead client', async () => {
   const { member, rotate } = served(300)
   const [sender, listener] = [member(1), member(2)]
   for (const body of 'abc') sender.send(body)
@@ -88,7 +88,7 @@ test('multicasts that the ring has no room for are kept, in order, and go before
   expect(listener.bodies()).toEqual(['a', 'b', 'c'])
 })
 
-test('a large message arrives in fragments that libcpg can assemble, and frees its room', async () => {
+test('a large message arrives in fragments that libcpg can assemble, and its buffer is freed', async () => {
   const { member, rotate } = served(300)
   const client = member(1)
   const whole = maxUnfragmented + 5

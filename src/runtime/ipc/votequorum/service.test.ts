@@ -99,7 +99,7 @@ test('a device is sent the node list, and the verdict waits for its poll', () =>
 
   expect(device.events.map(one => one.id)).toEqual([5])
   expect(quorum.ask(1, { do: 'quorum' })).toMatchObject({ quorate: true, members: [{ node: 1 }, { node: 2 }] })
-  // A client that begins to track now has the new node list, so it must not be told of the old quorum.
+  // A client that begins to track now has the new node list, so it must not receive the old quorum.
   const late = client('votequorum')
   late.ask(3, 32, { 24: 1 })
   expect(late.events[1]?.u32(24)).toBe(0)

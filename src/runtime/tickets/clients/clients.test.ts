@@ -24,7 +24,7 @@ describe('requests', () => {
   const commands = fc.constantFrom('CLst', 'Peer', 'CGnt', 'CRvk', 'ASet', 'AGet', 'ADel', 'ALst')
   const run = { seed, numRuns: usually(300) }
 
-  test('with a key, any other bit is refused', () => {
+  test('with a key, a request with a flipped bit is refused', () => {
     const property = fc.property(commands, fc.nat(), fc.nat(7), (cmd, place, bit) => {
       const bytes = request(cmd)
       expect(decodeRequest(bytes, key)).toMatchObject({ ticket: 'shop' })
@@ -49,8 +49,8 @@ describe('requests', () => {
   })
 })
 
-describe('the gate', () => {
-  const gateOf = (keyed: boolean, tls: boolean) => {
+describe('authorisation', () => {
+  const authoriserOf = (keyed: boolean, tls: boolean) => {
     const authorise = createAuthoriser({ keyed, tls, maxtimeskew: 600 }, { wall: () => 1_000_000 })
     return (bytes: Buffer, origin: Origin) => authorise(decodeRequest(bytes) as ClientRequest, bytes, origin)
   }
@@ -63,13 +63,13 @@ describe('the gate', () => {
     [false, true, 'local', ''],
   ])('authfile %s, TLS %s: reads from "%s", changes from "%s"', (keyed, tls, reads, changes) => {
     const admitted = (cmd: string): string =>
-      origins.filter(one => gateOf(keyed, tls)(request(cmd, 1_000_000), one) === undefined).join(' ')
+      origins.filter(one => authoriserOf(keyed, tls)(request(cmd, 1_000_000), one) === undefined).join(' ')
     for (const cmd of ['CLst', 'Peer', 'AGet', 'ALst']) expect(admitted(cmd)).toBe(reads)
     for (const cmd of ['CGnt', 'CRvk', 'ASet', 'ADel']) expect(admitted(cmd)).toBe(changes)
   })
 
   test('refuses an old request, and a change that it has seen, also with other padding', () => {
-    const authorise = gateOf(true, false)
+    const authorise = authoriserOf(true, false)
     expect(authorise(request('CLst', 0), 'local')).toMatch(/too old/)
     const revoke = request('CRvk', 1_000_000)
     expect(authorise(revoke, 'local')).toBeUndefined()
@@ -113,7 +113,7 @@ describe('the server', () => {
     expect(await revokeAt(ip, port, 'shop', { self: 2 })).toEqual({ result: 'Redirect', owner: ip })
   })
 
-  test('a port that is taken is logged, and no error', async () => {
+  test('a port that is taken is logged, and is not an error', async () => {
     await serve()
     expect(await serve()).toEqual([expect.stringMatching(/not served: .*EADDRINUSE/)])
   })
