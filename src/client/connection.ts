@@ -198,7 +198,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
     }
   }
 
-  function enqueue(item: QueueEntry['what']): Promise<void> {
+  function enqueue(item: QueueEntry['item']): Promise<void> {
     return new Promise((resolve, reject) => {
       queue.push({ item, resolve, reject })
       void drainQueue()
