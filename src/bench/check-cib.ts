@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../specs/load.ts'
 
-/** Nodes and groups. With the fence devices and the clone, the first has 22 primitives. */
+/** Pairs of node and group counts. With the fence devices and the clone, the first has 22 primitives. */
 const sizes = [
   [3, 6],
   [16, 60],
 ] as const
 
-/** `muster check` of a CIB as a whole process: when it prints the node losses, and when it ends. */
+/** Times the process of `muster check` on a CIB, until it prints the node losses and until it exits. */
 export async function benchCheckCib(line: (what: string, value: string) => void): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-bench-'))
   const file = path.join(folder, 'cluster.crm')
@@ -33,7 +33,7 @@ export async function benchCheckCib(line: (what: string, value: string) => void)
   }
 }
 
-/** Groups of three on one clone, each with a preferred node, and a fence device for each node; in crm syntax. */
+/** A CIB in crm syntax: groups of three that depend on one clone and prefer a node each, and a fence device per node. */
 function manyGroups(nodes: number, groups: number): string {
   const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
   const agents = ['Filesystem', 'IPaddr2', 'apache']

@@ -8,7 +8,7 @@ import { packageRoot } from '../specs/load.ts'
 
 const runs = 40
 
-/** Simulated seconds of whole clusters in one CPU second, with faults; the first seeds pay for the JIT compiler. */
+/** Measures simulated time per CPU time for whole clusters with faults. The first seeds include JIT compilation. */
 export async function benchClusterSimulation(line: (what: string, value: string) => void): Promise<void> {
   const example = (file: string): string => readFileSync(path.join(packageRoot(), 'conformance/examples', file), 'utf8')
   const text = example('three-nodes.conf').replace(/^ *token.*\n/gm, '')

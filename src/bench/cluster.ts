@@ -18,7 +18,7 @@ nodelist {
 ${[1, 2, 3].map(id => `  node {\n    ring0_addr: 127.0.0.${id}\n    nodeid: ${id}\n  }\n`).join('')}}
 `
 
-/** A message of so many bytes, as the process on node 1 hands it in. */
+/** The signal with which a client multicasts a message of this size. */
 export function benchMessage(bytes: number): Named {
   return rec({ kind: 'CpgMcast', client: 1, body: 'x'.repeat(bytes), size: bytes })
 }

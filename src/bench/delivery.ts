@@ -1,8 +1,8 @@
 import { benchCluster, benchMessage } from './cluster.ts'
 
 /**
- * What a delivery takes at each of three nodes, without sockets and clients: reducers and codec alone, in microseconds of CPU. One
- * node sends, as fast as flow control lets it.
+ * Measures the CPU time per delivery on three nodes, for the reducers and the codec without sockets or clients. One node sends as fast as
+ * flow control allows.
  */
 export async function benchDelivery(line: (what: string, value: string) => void): Promise<void> {
   for (const bytes of [64, 1024, 8192]) {

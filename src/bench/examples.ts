@@ -5,7 +5,7 @@ import { timed } from '../../conformance/suites/spin/timed.ts'
 import { packageRoot } from '../specs/load.ts'
 import { median, writeFigures } from './figures.ts'
 
-/** Each time is the median of so many runs, in which the tools take turns. */
+/** Each time is the median of this many runs, in which the tools alternate. */
 const runs = Number(process.env.MUSTER_ROUNDS ?? 3)
 
 interface Measured {
@@ -15,8 +15,8 @@ interface Measured {
 }
 
 /**
- * The large published algorithms, from source text to verdict: the whole process of `muster check` against `spin -a`, gcc and
- * the verifier together. Throws unless both find the same number of states.
+ * Compares `muster check` with `spin -a`, gcc and the verifier on the large published algorithms, from source text to verdict. Throws
+ * unless both find the same number of states.
  */
 export function benchExamples(write: (line: string) => void): void {
   const missing = missingForSpin()

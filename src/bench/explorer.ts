@@ -5,10 +5,10 @@ import { references } from '../../conformance/suites/spin/suite.ts'
 import { loadSpecs, modelsOf, packageRoot } from '../specs/load.ts'
 import { median, writeFigures } from './figures.ts'
 
-/** Each figure is the median of so many runs, which take turns. */
+/** Each figure is the median of this many runs, in which the engines alternate. */
 const runs = 5
 const compared = ['Raft3211', 'TwoPhase8', 'Raft3300'] as const
-/** SPIN takes minutes for it: once, with the faster flags. */
+/** SPIN takes minutes for this model, so it runs only once, with the faster flags. */
 const large = 'Raft3300'
 const protocols = [
   ...['Evs2', 'Evs2Lossy', 'Evs2Duplicating', 'Evs2Crash', 'Evs2Reboot', 'Evs2Split'],
@@ -27,8 +27,8 @@ interface Found {
 }
 
 /**
- * The explorer beside SPIN, and on every protocol model: a process for each run, CPU seconds of the search alone, of all its
- * threads. Writes the tables into the page of figures, between its marks.
+ * Compares the explorer with SPIN, measures it on the protocol models, and writes the tables into benchmarks.md. Each run has its own
+ * process, and reports the CPU time of the search alone, over all threads.
  */
 export async function benchExplorer(write: (line: string) => void): Promise<void> {
   const tables = [...compareWithSpin(write), '', ...(await measureProtocols(write))]
@@ -117,7 +117,7 @@ async function measureProtocols(write: (line: string) => void): Promise<string[]
     const [first] = found as [Found, ...Found[]]
     const seconds = Math.max(0.001, median(found.map(one => one.cpuSeconds)))
     const rate = (n: number) => count(Math.round(n / seconds / 1000) * 1000)
-    // In a world of views one action is many steps, so their number says nothing about how many were remembered.
+    // In a world with views one action runs many steps, so the share of cached steps can come out negative, and is then omitted.
     const share = 1 - first.reducerRuns / first.generated
     const remembered = share < 0 ? '' : `${(share * 100).toFixed(first.generated > 100_000 ? 2 : 1)} %`
     const bytes = first.distinct > 10_000 ? (first.bytes / first.distinct).toFixed(0) : ''
@@ -137,7 +137,7 @@ function check(model: string, flags: readonly string[]): Found {
       maxBuffer: 2 ** 28,
     })
   } catch (error) {
-    out = (error as { stdout: string }).stdout // a violated model ends with exit code 1
+    out = (error as { stdout: string }).stdout // A violated model exits with 1.
   }
   return (JSON.parse(out) as { models: [Found] }).models[0]
 }

@@ -6,7 +6,7 @@ export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 }
 
-/** Writes lines into the page of figures, between the marks of a part of the bench. */
+/** Replaces the text between the markers of one benchmark in benchmarks.md. */
 export function writeFigures(part: string, lines: readonly string[]): void {
   const file = path.join(packageRoot(), 'src/docs/benchmarks.md')
   const marks = new RegExp(`(<!-- bench ${part} -->\\n)[\\s\\S]*?(<!-- end -->)`)

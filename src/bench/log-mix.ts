@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../specs/load.ts'
 
-/** What a log mostly has: a host's other programs, Pacemaker's detail lines, or one complaint of corosync over and over. */
+/** The bulk of a log: a host's other programs, Pacemaker's detail lines, or one repeated message of corosync. */
 export type Mix = 'syslog' | 'pacemaker' | 'corosync'
 
 type Line = (host: string, n: number) => string
 
 const detail = (host: string, daemon: string, where: string) => `${host} ${daemon.padEnd(19)} [1412] (${where}) \t`
 
-/** With its share of the lines. The last of each are routine lines that Muster does read. */
+/** Line templates with their weights. The last ones of each mix are routine lines that Muster does parse. */
 const mixes: Readonly<Record<Mix, readonly (readonly [number, Line])[]>> = {
   syslog: [
     [60, (h, n) => `${h} systemd[1]: Started session-${n}.scope - Session ${n} of User postgres.`],
@@ -61,7 +61,7 @@ const mixes: Readonly<Record<Mix, readonly (readonly [number, Line])[]>> = {
   ],
 }
 
-/** About so many bytes of routine lines in the days before the recorded incidents. */
+/** Generates about this many bytes of routine lines, dated before the recorded incidents. */
 export function* routine(mix: Mix, host: string, bytes: number): Generator<string> {
   const lines = mixes[mix].flatMap(([share, line]) => Array<Line>(share).fill(line))
   let n = 0
@@ -74,7 +74,7 @@ export function* routine(mix: Mix, host: string, bytes: number): Generator<strin
   }
 }
 
-/** What a host logged when op3 lost power. */
+/** Returns a host's log of the recorded power loss of op3. */
 export function recorded(host: string, program: 'corosync' | 'pacemaker'): string {
   return readFileSync(
     path.join(packageRoot(), 'conformance/examples/incidents/power-loss', `${host}-${program}.log`),

@@ -9,7 +9,7 @@ import { type Mix, recorded, routine } from './log-mix.ts'
 const megabytes = Number(process.env.MUSTER_LOG_MB ?? 1_000)
 const usageAtExit = `data:text/javascript,process.on('exit',()=>console.error(JSON.stringify(process.resourceUsage())))`
 
-/** `muster conform` on the report of three nodes, half syslog and half pacemaker.log, which ends in a recorded fencing. */
+/** Times `muster conform` on a report of three nodes, half syslog and half pacemaker.log, that ends in a recorded fencing. */
 export async function benchLogs(line: (what: string, value: string) => void): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-logs-'))
   try {

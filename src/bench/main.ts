@@ -26,7 +26,7 @@ import { benchSimulatedSatellites } from './satellites-simulated.ts'
 import { benchSimulation } from './simulation.ts'
 import { benchTools } from './tools.ts'
 
-/** Figures in CPU seconds of one run on one machine; only those of one run are to be compared. `npm run bench -- NAME…` */
+/** The benchmarks of `npm run bench -- NAME…`. Only figures from one run on one machine are comparable. */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
   ...{ language, explorer, reducers, codec, captures },
   'cluster-simulation': () => benchClusterSimulation(line),
@@ -55,7 +55,7 @@ function line(what: string, value: string): void {
   process.stdout.write(`${what.padEnd(60)} ${value}\n`)
 }
 
-/** A thousand lines, made of the machines that are shipped. */
+/** Times the type checker on all shipped specs, and the parser on evs.mu. */
 async function language(): Promise<void> {
   const sources = readSources(path.join(packageRoot(), 'spec'))
   const lines = sources.reduce((sum, one) => sum + one.text.split('\n').length, 0)
@@ -69,12 +69,11 @@ async function language(): Promise<void> {
   )
 }
 
-/** Beside SPIN, and on the protocol models. */
 async function explorer(): Promise<void> {
   await benchExplorer(text => void process.stdout.write(`${text}\n`))
 }
 
-/** Steps a second of votequorum, generated: an installed view of three, and a nodeinfo of each. */
+/** Measures votequorum's steps per second, generated and interpreted, on a view of three nodes and a NodeInfo from each. */
 async function reducers(): Promise<void> {
   const { program } = await loadSpecs()
   if (!program) throw new Error('the specs have errors')
@@ -110,7 +109,7 @@ function votequorumSteps(machine: AnyMachine, rounds: number): number {
   return (rounds * inputs.length) / cpu(() => turn(rounds))
 }
 
-/** A million random and mutated datagrams at the decoder. */
+/** Feeds the decoder a million random and mutated datagrams. */
 async function codec(): Promise<void> {
   const { program } = await loadSpecs()
   if (!program) throw new Error('the specs have errors')
@@ -122,7 +121,7 @@ async function codec(): Promise<void> {
   line('a million random and mutated datagrams, seed 1', `${seconds.toFixed(1)} s, ${told.slice(0, 400)}`)
 }
 
-/** The largest capture of the corpus, judged ten times over. */
+/** Checks the largest capture of the corpus ten times. */
 async function captures(): Promise<void> {
   const folder = path.join(process.env.MUSTER_CORPUS ?? '', 'corosync', 'captures')
   if (!existsSync(folder))

@@ -3,7 +3,7 @@ import { statesPerRank } from '../explore/spread/batches.ts'
 import { count } from '../report/check-text.ts'
 import { median, writeFigures } from './figures.ts'
 
-/** One whose steps are soon all known, which the estimate is of; and one that meets new steps to the end. */
+/** The first model soon has all its steps cached, and is the basis of the estimate. The second meets uncached steps to the end. */
 const models = ['Raft3300', 'Evs2Split'] as const
 const ways = [
   { by: 'one process', ranks: 0, workers: 1 },
@@ -15,18 +15,18 @@ const ways = [
 ] as const
 type Way = (typeof ways)[number]
 
-/** Runs take turns; no turn is begun that would end after so many seconds. */
+/** The variants alternate in rounds. No round starts that would end after the time limit. */
 const most = { turns: 3, seconds: 170 } as const
 
-/** What the estimate assumes of a machine: bytes, bytes a second, and seconds for a message. */
+/** The machine that the estimate assumes: memory in bytes, network in bytes per second, and seconds per message. */
 const machine = { ranks: 8, memory: 64e9, network: 10e9 / 8, message: 10e-6 } as const
-/** Three gatherings of numbers, and three exchanges that each begin with one of their sizes. */
+/** The collectives per batch: three gathers, and three exchanges that each begin with an exchange of sizes. */
 const collectives = 9
 
 /** `memory` and `sent` are bytes per state. */
 type Figures = Record<'distinct' | 'wall' | 'cpu' | 'memory' | 'sent', number>
 
-/** Ranks beside workers and a single process, and what follows for a cluster. Writes the tables into the page of figures. */
+/** Compares MPI ranks with workers and a single process, extrapolates to a cluster, and writes the tables into benchmarks.md. */
 export async function benchMpi(write: (line: string) => void): Promise<void> {
   const missing = missingForMpi()
   if (missing) return write(`skipped: ${missing}`)
@@ -79,7 +79,7 @@ function estimate(two: Figures, four: Figures): string[] {
   ]
 }
 
-/** What, from what, and how much; the steps are lettered from a. */
+/** Returns the rows of the estimate as quantity, formula and value. Formulas refer to rows by letters from a. */
 function stepsFor(machines: number, two: Figures, four: Figures): (readonly [string, string, string])[] {
   const ranks = machines * machine.ranks
   const cpu = two.cpu / two.distinct

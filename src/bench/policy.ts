@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../specs/load.ts'
 
-/** Nodes, primitives, and the state that they are in. The three without probes show how time grows. */
+/** Node count, primitive count and cluster state. The three sizes without probes show how the time scales. */
 const sizes = [
   [16, 500, 'cold'],
   [64, 1250, 'noprobe'],
@@ -13,10 +13,10 @@ const sizes = [
   [64, 5000, 'running'],
 ] as const
 
-/** Beyond so many primitives nobody waits for crm_simulate. */
+/** crm_simulate is too slow to run on more primitives than this. */
 const mostBeside = 5000
 
-/** `muster policy` beside `crm_simulate -R`, each as a whole process, on CIBs that the generator of the scheduler's corpus makes. */
+/** Compares the processes of `muster policy` and `crm_simulate -R`, on CIBs from the generator of the scheduler's corpus. */
 export async function benchPolicy(line: (what: string, value: string) => void): Promise<void> {
   const corpus = process.env.MUSTER_CORPUS ?? path.resolve(packageRoot(), '..', 'shared', 'corpus')
   const generator = path.join(corpus, 'pacemaker-scheduler', 'gen-cib.py')
@@ -55,7 +55,7 @@ interface Seconds {
   readonly cpu: number
 }
 
-/** The shell knows the CPU time of a child; Node does not. */
+/** Uses bash's `time`, since Node does not report the CPU time of a child. */
 function timed(...command: readonly string[]): Seconds {
   const script = 'LC_ALL=C TIMEFORMAT="%R %U %S"; time "$@" >/dev/null 2>&1'
   const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], { encoding: 'utf8' })

@@ -6,13 +6,13 @@ import { lawsOf } from '../../conformance/checker/traces/laws.ts'
 import { loadSpecs } from '../specs/load.ts'
 import { benchCluster, benchMessage } from './cluster.ts'
 
-/** Messages of 64 bytes in each millisecond, and for how many milliseconds. */
+/** `rate` is the number of 64-byte messages per millisecond. */
 const rings = {
   'a ring with a message every 20 ms': { rate: 0.05, milliseconds: 20_000 },
   'a ring with ten messages a millisecond': { rate: 10, milliseconds: 1000 },
 }
 
-/** Events a second of CPU that `muster conform` takes of three nodes' traces, warm: read, replayed, merged and judged. */
+/** Measures the events per CPU second that `muster conform` reads, replays, merges and checks from three traces, when warm. */
 export async function benchReplay(line: (what: string, value: string) => void): Promise<void> {
   const { program } = await loadSpecs()
   if (!program) throw new Error('the specs have errors')

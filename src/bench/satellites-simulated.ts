@@ -24,7 +24,7 @@ interface Stage {
 }
 type Moment = { readonly ms: number; readonly cpu: number }
 
-/** Whole nodes in simulated time: the satellites bind, a parent is killed and returns, and an operator rebalances. */
+/** Simulates whole nodes: the satellites attach, a parent is killed and returns, and an operator rebalances. */
 export async function benchSimulatedSatellites(line: (what: string, value: string) => void): Promise<void> {
   const count = Number(process.env.MUSTER_SATELLITES ?? 10_000)
   const stages: Stage[] = []

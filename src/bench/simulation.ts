@@ -9,7 +9,7 @@ const customer: App = async node => {
   }
 }
 
-/** Simulated seconds in one CPU second, with faults, codec and properties. A simulation pays for steps, and not for time. */
+/** Measures simulated time per CPU time, with faults, codec and properties. The cost depends on steps, not on simulated time. */
 export async function benchSimulation(line: (what: string, value: string) => void): Promise<void> {
   const cases: [string, Model, number, App?][] = [
     ['a lease of 1 s, three nodes, interpreted', await example('Leases'), 1000],

@@ -12,7 +12,7 @@ import { median } from './figures.ts'
 const conf = `totem {\nversion: 2\ntransport: udpu\n}\nquorum {\nprovider: corosync_votequorum\n}
 nodelist {\nnode {\nname: op1\nnodeid: 1\nring0_addr: 127.77.0.1\n}\n}\n`
 
-/** `N` is another number in each round, so that each update changes something. */
+/** `N` is replaced by the number of the round, so that each update changes a value. */
 const calls = [
   'crm_node -n',
   'attrd_updater -n a -U N',
@@ -24,7 +24,7 @@ const calls = [
 ]
 const rounds = 21
 
-/** The wall time of each tool on a live node, beside that of Node with an empty script. */
+/** Compares the wall time of each tool on a live node with that of Node on an empty script. */
 export async function benchTools(line: (what: string, value: string) => void): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-tools-'))
   const count = Number(process.env.MUSTER_RESOURCES ?? 50)
@@ -66,7 +66,7 @@ function isSettled(folder: string): Promise<boolean> {
   )
 }
 
-/** Without this shell's environment, as for an agent: NODE_EXTRA_CA_CERTS alone can double a bare start. */
+/** Runs with an empty environment, as for an agent: NODE_EXTRA_CA_CERTS alone can double the startup time. */
 function timed(program: string, args: readonly string[]): number {
   const began = performance.now()
   execFileSync(program, args, { env: {}, maxBuffer: 1 << 28 })

@@ -8,14 +8,14 @@ import { refuse } from './shared/refuse.ts'
 
 const day = 86_400_000
 
-/** A folder for `--tls` for each member of a booth.conf. */
+/** Creates a folder of trial certificates, as `--tls` takes it, for each member of a booth.conf. */
 export async function run(file: string, folder: string): Promise<number> {
   try {
     const text = readFileSync(file, 'utf8')
     const { conf, diagnostics } = readBoothConf(text, file)
     if (!conf) process.stderr.write(renderDiagnostics(diagnostics, file, text))
     if (!conf?.members.length) return refuse(`${file} is not a valid booth.conf`)
-    // Backdated, for members whose clocks are behind.
+    // The certificates are backdated for members whose clocks are behind.
     const valid = { from: Date.now() - day, until: Date.now() + 365 * day }
     const subjects = conf.members.map(({ address, ip }) => ({ name: address, addresses: [ip ?? address], ...valid }))
     makeTrialCertificates(folder, subjects)

@@ -4,7 +4,7 @@ import { confCodes } from '../formats/codes.ts'
 import { codes } from '../lang/codes.ts'
 import { traceCodes } from '../trace/codes.ts'
 
-/** `muster explain MU030`: what a diagnostic means, with an example put right. */
+/** `muster explain MU030`: prints the meaning of a diagnostic code, for the language with a wrong and a corrected example. */
 export async function run(code: string): Promise<number> {
   const wanted = code.toUpperCase()
   const known = codes[wanted]

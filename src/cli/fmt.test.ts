@@ -42,7 +42,7 @@ function file(name: string, text: string): string {
 }
 
 describe('muster fmt', () => {
-  test('writes what is not formatted, and nothing else', async () => {
+  test('rewrites only unformatted files', async () => {
     const messy = file('messy.mu', 'signal   A // why\r\n')
     const tidy = file('tidy.mu', 'signal A\n')
     chmodSync(messy, 0o640)
@@ -55,7 +55,7 @@ describe('muster fmt', () => {
     expect(readdirSync(folder).sort()).toEqual(['messy.mu', 'tidy.mu'])
   })
 
-  test('--check only says so, and exits 1', async () => {
+  test('--check only lists the file, and exits with 1', async () => {
     const messy = file('messy.mu', 'signal   A')
     expect(await fmt([messy], { check: true })).toBe(1)
     expect(readFileSync(messy, 'utf8')).toBe('signal   A')
@@ -63,7 +63,7 @@ describe('muster fmt', () => {
     expect(await fmt([file('tidy.mu', 'signal A\n')], { check: true })).toBe(0)
   })
 
-  test('reports syntax errors, does the other files all the same, and exits 4', async () => {
+  test('reports syntax errors, still formats the other files, and exits with 4', async () => {
     const wrong = file('a.mu', 'signal 5')
     const messy = file('b.mu', 'signal  A')
     expect(await fmt([wrong, path.join(folder, 'absent.mu'), messy], {})).toBe(4)
@@ -85,7 +85,7 @@ describe('muster fmt', () => {
 })
 
 describe('muster explain', () => {
-  test('tells what a diagnostic means, with an example put right', async () => {
+  test('explains a diagnostic, with a corrected example', async () => {
     expect(await explain('mu008')).toBe(0)
     expect(out).toMatch(/^MU008: reserved word used as a name\n[\s\S]*by: int[\s\S]*step: int/)
   })

@@ -7,8 +7,8 @@ import { print } from '../specs/problems.ts'
 import { refuse } from './shared/refuse.ts'
 
 /**
- * Writes files in the one layout; with `check`, only says which are not. A folder stands for the specs in it, and no
- * target for those of the project. 0: done; 1: `check` found some; 4: a file could not be read, parsed or written (the others are done all the same).
+ * Formats specs, or with `check` only lists the unformatted files. A folder stands for the specs in it; the default is the project's. Exit
+ * codes: 0 done, 1 `check` found some, 4 a file could not be read, parsed or written (the others are still processed).
  */
 export async function run(targets: readonly string[], options: { readonly check?: boolean }): Promise<number> {
   if (targets.length === 0 && projectRoot() === undefined)
@@ -40,7 +40,7 @@ function formatFile(file: string, options: { readonly check?: boolean }): 'same'
   }
 }
 
-/** At once: who reads meanwhile, or after a crash, finds the old text or the new one. Links and permissions stay. */
+/** Replaces a file atomically, so a reader finds the old text or the new one. Symbolic links and the mode are preserved. */
 function replaceFile(file: string, text: string): void {
   const target = realpathSync(file)
   const fresh = `${target}.${process.pid}.new`

@@ -1,9 +1,9 @@
 import { createConnection } from 'vscode-languageserver/node'
 import { serve } from '../editor/server.ts'
 
-/** Serves an editor on standard input and output; the process ends when the editor says so or goes away. */
+/** Runs the language server on standard input and output, until the editor ends it or disconnects. */
 export async function run(): Promise<number> {
-  // By way of `exit`, which ends a running check and removes its files.
+  // `process.exit` runs the exit handlers, which stop a running check and remove its files.
   process.once('SIGTERM', () => process.exit())
   serve(createConnection(process.stdin, process.stdout))
   return 0

@@ -3,7 +3,7 @@ import { program } from './commands/program.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
 
-// Whoever reads the output may stop reading, as `head` does.
+// The reader of the output may close the pipe early, as `head` does.
 process.stdout.on('error', (error: { code?: string }) => {
   if (error.code === 'EPIPE') process.exit()
   throw error

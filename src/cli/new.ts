@@ -9,7 +9,7 @@ import { conventionsOf } from '../project/tsconfig.ts'
 import { loadPortable } from '../specs/load.ts'
 import { refuse } from './shared/refuse.ts'
 
-/** Makes a project in a folder, which may exist as long as nothing in it would be overwritten. */
+/** Creates a project. The folder may exist, provided that no file in it would be overwritten. */
 export async function run(folder: string): Promise<number> {
   const tarball = `vendor/${tarballName()}`
   const files = templateFiles(folder, tarball)

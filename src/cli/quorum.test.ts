@@ -27,7 +27,7 @@ const text = [
 interface Running {
   readonly log: () => string
   readonly stop: () => Promise<number>
-  /** Of its metrics. */
+  /** The URL of its metrics. */
   readonly url: Promise<string>
 }
 
@@ -95,7 +95,7 @@ describe('muster quorum', () => {
     expect(page.stdout).toContain('         1          1 n1 (local)\n         2          1 n2\n')
     expect(JSON.parse((await quorum(2, '--json')).stdout)).toMatchObject({ node: 2, quorate: true, quorum: 2 })
   })
-  test('changes votes everywhere, and says why it does not', async () => {
+  test('changes votes on all nodes, and explains a refusal', async () => {
     expect(await quorum(1, '--expected', '9')).toMatchObject({
       status: 1,
       stderr: 'muster quorum: refused: InvalidParameter: too few, or too many for a quorate cluster\n',
@@ -106,7 +106,7 @@ describe('muster quorum', () => {
     })
     expect((await quorum(1, '--votes', '2', '--node', '2')).status).toBe(0)
     await until(async () => (await asked(1)).totalVotes === 3 && (await asked(2)).totalVotes === 3)
-    // With the device's vote 4 are expected now, and 2 of 4 would not do.
+    // With the device's vote, 4 votes are now expected, and 2 of 4 would lose quorum.
     expect(await quorum(2, '--votes', '1', '--json')).toMatchObject({
       status: 1,
       stdout: expect.stringContaining('so many, or so few'),
@@ -118,7 +118,7 @@ describe('muster quorum', () => {
     expect(JSON.parse((await quorum(1, '--expected', '3', '--json')).stdout)).toEqual({ result: 'Ok' })
     expect((await quorum(1, '--cancel-wait-for-all')).status).toBe(0)
   })
-  test('takes one thing at a time', async () => {
+  test('refuses conflicting or invalid options', async () => {
     expect((await quorum(1, '--expected', '3', '--votes', '1')).status).toBe(4)
     expect((await quorum(1, '--node', '1')).status).toBe(4)
     expect(await quorum(1, '--expected', '0')).toMatchObject({
@@ -153,7 +153,7 @@ describe('the daemon of a quorum device', () => {
 })
 
 describe('muster reload', () => {
-  test('takes what may change from corosync.conf, and nothing from one that is broken', async () => {
+  test('applies the changeable options, and nothing from an invalid corosync.conf', async () => {
     const two = conf.nodes.map(node => ({ ...node, votes: 2 }))
     writeFileSync(file, printCorosyncConf({ ...conf, nodes: two }))
     for (const id of [1, 2])
@@ -197,7 +197,7 @@ describe('metrics', () => {
     for (const name of ['tokens', 'deliveries', 'rings', 'steps'])
       expect(Number(new RegExp(`^muster_${name}_total (\\d+)$`, 'm').exec(scraped)?.[1])).toBeGreaterThan(0)
   })
-  test('want an address', async () => {
+  test('need a valid address', async () => {
     expect(await muster('node', '--config', file, '--id', '3', '--metrics', 'here')).toMatchObject({
       status: 4,
       stderr: expect.stringContaining('--metrics: expected [ADDRESS:]PORT'),
@@ -222,7 +222,7 @@ describe('muster quorum --watch', () => {
     expect(new Set(lines.map(line => line.replace(/^\S+ /, ''))).size).toBeGreaterThan(1)
     for (const line of lines) expect(line).toMatch(/^\S+Z Quorate: (Yes|No), Ring ID: 1\.[0-9a-f]+, .*Members: 1:1/)
   })
-  test('and the traces of all that are accepted', async () => {
+  test('the traces of all these runs are accepted', async () => {
     const traces = [1, 2].map(id => `${stateOf(id)}.jsonl`)
     expect(conform(traces, await lawsOf(program))).toMatchObject({ judgement: 'accepted' })
   })

@@ -8,18 +8,18 @@ export interface QuorumOptions {
   readonly state: string
   readonly json?: boolean
   readonly watch?: boolean
-  /** The votes to expect from now on, everywhere. */
+  /** Sets the expected votes on all nodes. */
   readonly expected?: number
-  /** The votes of `node`, or of the node that is asked. */
+  /** Sets the votes of `node`, or by default of the local node. */
   readonly votes?: number
   readonly node?: number
   readonly cancelWaitForAll?: boolean
 }
 
-/** As corosync-quorumtool(8) ends; nobody answers as with every other verb. */
+/** The exit codes of corosync-quorumtool(8). An unreachable node gives 4, as with the other commands. */
 const codes = { done: 0, refused: 1, inquorate: 2, misuse: 4, nobody: 4 }
 
-/** Prints how a running node counts votes (0 quorate, 2 not), or changes that (0 done, 1 refused); 4 when nobody answers. */
+/** Prints a node's quorum status (0 quorate, 2 not), or changes votes (0 done, 1 refused). Exits with 4 if no node answers. */
 export async function run(options: QuorumOptions): Promise<number> {
   const commands = commandsOf(options)
   if (commands.length > 1 || (commands.length > 0 && options.watch))
@@ -56,7 +56,7 @@ function show(status: QuorumStatus, { json }: QuorumOptions): number {
   return status.quorate ? codes.done : codes.inquorate
 }
 
-/** On a terminal the page is drawn anew at each change; else each change is a line. */
+/** On a terminal, each change redraws the page. Otherwise each change prints a line. */
 async function watch(socket: string, { json, state }: QuorumOptions): Promise<number> {
   const page = process.stdout.isTTY === true && !json
   let why = 'the node closed the connection'
@@ -64,7 +64,7 @@ async function watch(socket: string, { json, state }: QuorumOptions): Promise<nu
   await follow(socket, { do: 'watch' }, line => {
     const said = line as unknown as QuorumStatus | { readonly error: string } | { readonly event: string }
     if ('error' in said) why = said.error
-    // A watcher that lags is told so; what it missed is in what comes next.
+    // Skip the notice that this watcher lags; the next status includes the changes that it missed.
     if (!('quorate' in said)) return
     const now = json ? JSON.stringify(said) : quorumLine(said)
     if (page) process.stdout.write(`\x1b[H\x1b[2J${quorumText(said, new Date())}`)

@@ -1,6 +1,6 @@
 import { ask, controlPath } from '../runtime/control/control.ts'
 
-/** Lets a running node read its corosync.conf and its keys anew: 0 when it did, 4 when it could not, or when nobody answers. */
+/** Makes a running node reload its corosync.conf and keys. Exit codes: 0 done, 4 refused or no node answers. */
 export async function run({ state }: { readonly state: string }): Promise<number> {
   try {
     await ask(controlPath(state), { do: 'reload' })

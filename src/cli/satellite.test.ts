@@ -30,7 +30,7 @@ async function statusOfRun(folder: string, resources: boolean): Promise<Status> 
     },
   })
   const status = live.status() as Status
-  // The second does not wait for a parent.
+  // The second stop does not wait for a parent.
   live.stop()
   live.stop()
   await live.ended

@@ -18,7 +18,7 @@ import { exitCodeOf, logger, ownOf, untilEnded } from './shared/daemon.ts'
 export interface SatelliteOptions {
   /** A corosync.conf, or a satellites file. */
   readonly config: string
-  /** Without it: the satellite of the file whose address or name this machine has. */
+  /** The default is the listed satellite that has this machine's address or name. */
   readonly id?: number
   readonly state?: string
   readonly control?: string

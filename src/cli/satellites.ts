@@ -22,7 +22,7 @@ const operandsOf: Readonly<Record<string, readonly string[]>> = {
 
 class Misuse extends Error {}
 
-/** 0 done; 1 refused, or not all satellites have arrived; 4 misuse, or no node answers. */
+/** Exit codes: 0 done, 1 refused or not all satellites have moved, 4 misuse or no node answers. */
 export async function run(action: string, operands: readonly string[], options: SatellitesOptions): Promise<number> {
   try {
     const expected = Object.hasOwn(operandsOf, action) ? operandsOf[action] : undefined
@@ -99,7 +99,7 @@ async function steer(
   return error ? 1 : 0
 }
 
-/** A drain that finds too little room stays in force, which its refusal does not say. */
+/** A drain that is refused for lack of capacity stays in force. This adds that fact to the error. */
 async function explained(error: unknown, node: Ask, request: Question): Promise<never> {
   if (!(error instanceof Refusal) || request.do !== 'satellites-drain' || !request.on) throw error
   const { parents } = await node<SatellitesReport>({ do: 'satellites' })
@@ -110,7 +110,7 @@ async function explained(error: unknown, node: Ask, request: Question): Promise<
   )
 }
 
-/** The report once none of these satellites is on its way any more, or the time is up. */
+/** Polls until none of these satellites is connecting, or until the timeout, and returns the last report. */
 async function settled(node: Ask, moving: ReadonlySet<number>, seconds: number): Promise<SatellitesReport> {
   for (const end = performance.now() + 1000 * seconds; ; await sleep(250)) {
     const report = await node<SatellitesReport>({ do: 'satellites' })

@@ -28,7 +28,7 @@ interface Drawn {
   readonly file?: string
 }
 
-/** Draws recorded runs, or what the logs of a cluster tell: all files together, in one order of all nodes. */
+/** Draws traces, or the events in the logs of a cluster, with all files merged into one order. */
 export async function run(files: readonly string[], options: ShowOptions): Promise<number> {
   const title = files.map(one => (one === '-' ? 'standard input' : one)).join(', ')
   const wanted = options.report.map(parseReportRequest)
@@ -61,7 +61,7 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
 interface Source {
   readonly title: string
   readonly nameOf: (file: string) => string
-  /** What could not be read of an archive. */
+  /** Messages about the parts of an archive that could not be read. */
   readonly gaps: readonly string[]
   readonly sources: InputSources
 }

@@ -8,7 +8,7 @@ export interface StatusOptions {
   readonly json?: boolean
 }
 
-/** Prints how a running node is: 0 when it is quorate or a booth member, 1 when it is not, 4 when nobody answers. */
+/** Prints the status of a running node. Exit codes: 0 quorate or a booth member, 1 not quorate, 4 no node answers. */
 export async function run(options: StatusOptions): Promise<number> {
   try {
     const status = (await ask(controlPath(options.state), { do: 'status' })) as unknown as Status | MemberStatus

@@ -20,7 +20,7 @@ export interface ToolsOptions {
   readonly state?: string
 }
 
-/** Installs or removes the wrappers, and lists what is in the folder. */
+/** Installs or removes the wrappers, and lists the state of each tool in the folder. */
 export async function run({
   install,
   remove,

@@ -15,13 +15,13 @@ export function manifest(): Manifest {
   return JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8'))
 }
 
-/** As npm calls it. */
+/** The file name that `npm pack` uses. */
 export function tarballName(): string {
   const { name, version } = manifest()
   return `${name}-${version}.tgz`
 }
 
-/** The tarball of the Muster that is running, be it a checkout or an installed package. */
+/** Packs the running Muster, whether it is a checkout or an installed package. */
 export function packed(): Buffer {
   const copy = mkdtempSync(path.join(tmpdir(), 'muster-pack-'))
   try {

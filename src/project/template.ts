@@ -3,10 +3,10 @@ import path from 'node:path'
 import { packageRoot } from '../specs/project.ts'
 import { manifest } from './pack.ts'
 
-/** Keeps npm, git and the compiler from taking the files of the template for Muster's own. */
+/** This suffix keeps npm, git and the compiler from treating the template's files as Muster's own. */
 const ending = '.tpl'
 
-/** The handwritten files of a new project, by their paths in it. It depends on Muster by the path `tarball`. */
+/** Returns the template files of a new project by their paths. The project depends on Muster through the path `tarball`. */
 export function templateFiles(folder: string, tarball: string): Map<string, string> {
   const home = path.join(packageRoot(), 'src', 'project', 'template')
   const values: Record<string, string> = { ...manifest().devDependencies, name: packageName(folder), tarball }

@@ -4,12 +4,9 @@ import path from 'node:path'
 
 const root = path.resolve(import.meta.dirname, '..', '..')
 
-/**
- * Before any test: the program is compiled from the present sources, unless it was since they changed. Type errors do not
- * stop it: `npm run types` is there for those.
- */
+/** Vitest's global setup: compiles the program if its sources have changed. It ignores type errors, which `npm run types` reports. */
 export default function build(): void {
-  // Coverage is told of the sources; what was built for it does for everybody else, too.
+  // Coverage needs source maps, so it forces a build. Later runs can reuse that build.
   const mapped = process.env.NODE_V8_COVERAGE !== undefined
   if (!mapped && newest('src', 'gen', 'conformance', 'spec', 'package-lock.json', 'tsconfig.json') < builtAt()) return
   run('node_modules/.bin/nearleyc', 'src/lang/grammar.ne', '-o', 'src/lang/grammar.gen.ts')
@@ -18,12 +15,12 @@ export default function build(): void {
   run(process.execPath, 'dist/src/specs/keep-trees.js')
 }
 
-/** When the last step of the last build ended. */
+/** The time at which the last build ended. */
 function builtAt(): number {
   return statSync(path.join(root, 'dist', 'trees'), { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
 
-/** Folders count, too: they change with the names in them. */
+/** Returns the latest modification time. Folders count too, so that removed and renamed files are noticed. */
 function newest(...places: readonly string[]): number {
   const all = places.flatMap(place => {
     const at = path.join(root, place)

@@ -7,7 +7,7 @@ export function built(name: string): string {
   return path.join(packageRoot(), 'dist', name)
 }
 
-/** What runs as `muster`. */
+/** The compiled main file of `muster`. */
 export const cli = built('src/cli/main.js')
 
 export interface Ran {
@@ -19,8 +19,8 @@ export interface Ran {
 let calls = 0
 
 /**
- * What `muster ARGS…` does, without a process of its own: the very file that is run by its name is loaded once more, finds
- * these arguments and leaves its exit code. One call at a time, since what the process writes meanwhile counts as its own.
+ * Runs `muster ARGS…` in this process, by importing its main file again, and captures its output and exit code. Calls must not overlap,
+ * since all output of the process is captured meanwhile.
  */
 export async function muster(...args: readonly string[]): Promise<Ran> {
   const said = { stdout: '', stderr: '' }

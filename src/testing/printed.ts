@@ -1,6 +1,6 @@
 import { vi } from 'vitest'
 
-/** How a command exits that runs in this process, and what it prints: without colours, and without this folder before its files. */
+/** Runs a command in this process. Returns its exit code and its output, without colours and without `folder` in paths. */
 export async function printed(
   command: () => Promise<number>,
   folder: string,

@@ -1,18 +1,18 @@
-// Whoever changes something waits for these tests. So what draws does the same each time, and little of it; every night it does more.
+// By default, randomised tests use a fixed seed and few runs, so that they are fast and repeatable. Nightly runs do more.
 
-/** MUSTER_SEED=7 draws something else. */
+/** MUSTER_SEED selects another seed. */
 export const seed = Number(process.env.MUSTER_SEED ?? 1)
 
-/** MUSTER_TIMES=10 draws ten times as much. */
+/** MUSTER_TIMES multiplies the number of runs. */
 const times = Number(process.env.MUSTER_TIMES ?? 1)
 
-/** How many runs there are, or how large they may get. */
+/** Scales a number of runs, or a size, by MUSTER_TIMES. */
 export function usually(count: number): number {
   return Math.ceil(count * times)
 }
 
-/** Whether there is time for what takes long and cannot be had smaller. */
+/** Whether to run slow tests that cannot be scaled down. */
 export const thorough = times > 1
 
-/** Whether nobody waits at all. */
+/** Whether to run even the slowest tests. */
 export const nightly = times >= 10

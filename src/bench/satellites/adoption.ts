@@ -6,11 +6,11 @@ import { type Line, type Rig, seconds, withRig } from './rig.ts'
 
 export interface AdoptionOptions {
   readonly count: number
-  /** Heads the lines. */
+  /** The prefix of each output line. */
   readonly label: string
   /** Runs when the satellites listen, before the parents start. */
   readonly beforeStart?: () => void
-  /** What node 2 holds without satellites; with it, the memory of a satellite is measured. */
+  /** The memory of node 2 without satellites. If it is given, the memory per satellite is measured. */
   readonly baseline?: Awaited<ReturnType<Rig['memory']>> | undefined
   readonly kill?: boolean
 }
@@ -29,7 +29,7 @@ interface Stage {
   readonly rig: Rig
   readonly ids: readonly number[]
   readonly crowds: readonly Crowd[]
-  /** By group, on the ring nodes that survive. */
+  /** One listener per group, on the ring nodes that are not killed. */
   readonly observers: readonly Listener[]
 }
 
@@ -100,7 +100,7 @@ async function gathered<T>(
   return new Map(entries.map(([id, value]) => [Number(id), value]))
 }
 
-/** For how many satellites the condition holds, once it does for all or the time is up. */
+/** Waits until the condition holds for all satellites or the time is up, and returns the number for which it holds. */
 async function countUntilAll<T>(
   stage: Stage,
   ask: (crowd: Crowd) => Promise<Record<number, T>>,

@@ -1,7 +1,7 @@
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
-/** Run in place of the command line's main file: `muster`, which on SIGUSR2 collects its garbage and logs its bytes. */
+/** A replacement for the CLI's main file: it runs `muster`, and on SIGUSR2 collects garbage and logs the memory in use. */
 export const measuredNode = import.meta.filename
 
 if (process.argv[1] === measuredNode) {

@@ -18,7 +18,7 @@ import { type Line, parents } from './rig.ts'
 type Calls = Record<string, number>
 const patience = 300_000
 
-/** A clone on an eighth of the satellites, through a rolling restart. They share this process, and their agent is a function. */
+/** Runs a clone on an eighth of the satellites through a rolling restart. They run in this process, with a stub agent. */
 export async function resources(line: Line, all: number): Promise<void> {
   const ids = satelliteIds(Math.round(all / 8))
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-bench-'))
@@ -49,7 +49,7 @@ export async function resources(line: Line, all: number): Promise<void> {
     if (calls.start !== ids.length || calls.stop !== 0 || fencings > 0) throw new Error('the clone was touched')
   } finally {
     await Promise.all(fleet.nodes.map(node => node.kill()))
-    // The second time hurries it.
+    // A second stop does not wait for a parent.
     for (const one of [...satellites, ...satellites]) one.stop()
     await Promise.all(satellites.map(one => one.ended))
     rmSync(folder, { recursive: true })

@@ -8,21 +8,21 @@ import { measuredNode } from './measured-node.ts'
 
 export type Line = (what: string, value: string) => void
 
-/** Four parents with the default token, and what they cost. Linux only. */
+/** Four parents with the default token timeout, and probes of their CPU time and memory. Linux only. */
 export interface Rig extends Fleet {
   readonly crowd: (ids: readonly number[], groups: Readonly<Record<number, string>>) => Promise<ForkedCrowd>
   /** Resolves with the time at which the ring of all four was formed. */
   readonly start: () => Promise<number>
-  /** Seconds, of all parents together. */
+  /** The CPU seconds of all parents together. */
   readonly cpu: () => number
-  /** Bytes of node 2 after a garbage collection: what JavaScript holds, the resident set, and V8's young generation in that. */
+  /** The bytes of node 2 after a garbage collection: live JavaScript data, the resident set, and V8's young generation. */
   readonly memory: () => Promise<{ readonly live: number; readonly resident: number; readonly young: number }>
 }
 
 export const parents = [1, 2, 3, 4]
 
 export async function withRig<T>(satellites: readonly number[], run: (rig: Rig) => Promise<T>): Promise<T> {
-  // Real satellites have a disk each; here thousands would wait for one.
+  // Use memory if possible: real satellites have a disk each, whereas here thousands would share one.
   const folder = mkdtempSync(path.join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'muster-bench-'))
   const crowds: Promise<ForkedCrowd>[] = []
   let memory: number[] | undefined

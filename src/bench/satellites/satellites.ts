@@ -38,7 +38,7 @@ async function bind(line: Line, count: number): Promise<void> {
 
 async function busy(line: Line, count: number): Promise<void> {
   const spinners: ChildProcess[] = []
-  // They end with this process, however it ends.
+  // The busy processes exit when this process does, even if it is killed.
   const spin = `while (process.ppid === ${process.pid}) for (let i = 0; i < 1e8; i++);`
   const beforeStart = () => {
     for (let i = 0; i < 4; i++) spinners.push(spawn(process.execPath, ['-e', spin], { stdio: 'ignore' }))
@@ -50,7 +50,7 @@ async function busy(line: Line, count: number): Promise<void> {
   }
 }
 
-/** Two clusters at the same time, after the first round of attempts. */
+/** Compares the CPU load of two concurrent clusters, with and without absent satellites, after the first connection attempts. */
 async function absent(line: Line, count: number): Promise<void> {
   const [listed, settling, window] = [Math.round(count / 4), 5_000, 20_000]
   const share = async (rig: Rig) => {

@@ -15,7 +15,7 @@ const rounds = 5
 const others = { none: 'no satellite in the group', reading: 'one that reads' } as const
 type Other = keyof typeof others
 
-/** The ring at full speed, in turns with a satellite in the group that reads, with one that has stopped, and with none. */
+/** Compares the ring's throughput when a group has a satellite that reads, one that has stopped reading, and none. */
 export function stuck(line: Line): Promise<void> {
   const ids = satelliteIds(rounds)
   return withRig(ids, async rig => {
@@ -28,7 +28,7 @@ export function stuck(line: Line): Promise<void> {
       const watcher = await listen(rig.socketOf(2), group, 2)
       if (!(await until(() => watcher.members === 2))) throw new Error(`no satellite is in ${group}`)
       await watcher.client.close()
-      // The parents' code for satellites is to be compiled, too.
+      // Warm up the parents' code, including the paths for satellites.
       if (i === 0) for (const warming of ['free', group]) await flood(rig, warming)
       const reading = await flood(rig, group)
       crowd.pause()
@@ -41,7 +41,7 @@ export function stuck(line: Line): Promise<void> {
     const statuses = await Promise.all(rig.nodes.map(node => node.ask({ do: 'status' })))
     const count = (why: string) =>
       statuses.reduce<number>((n, one) => n + ((one as unknown as Status).counters[`satellite ${why}`] ?? 0), 0)
-    // On a slow machine the silence may come to its limit first.
+    // On a slow machine the limit on silence may be reached first.
     const cut = `${count('too slow')} as too slow and ${count('silent')} as silent,`
     const percent = (ratio: number) => (100 * (ratio - 1)).toFixed(1)
     const spread = (all: number[]) => `${percent(median(all))} % (${all.map(percent).join(', ')})`
@@ -54,7 +54,7 @@ export function stuck(line: Line): Promise<void> {
   })
 }
 
-/** Until 16,000 messages of 1 KiB have come back to their sender. */
+/** Sends 16,000 messages of 1 KiB, and waits until all are delivered back to the sender. */
 async function flood(rig: Rig, group: string): Promise<Took> {
   const [total, batch, body] = [16_000, 200, new Uint8Array(1024)]
   let received = 0

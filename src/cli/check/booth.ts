@@ -66,7 +66,7 @@ function report({ file, text, starts, findings, margins, notes }: Checked): stri
   ].join('')
 }
 
-/** The file may be meant for another machine: a key that is not here says nothing. */
+/** The booth.conf may be meant for another machine, so a key file that is missing here is no error. */
 function keySize(path: string): number | undefined {
   try {
     return statSync(path).size

@@ -60,22 +60,25 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
   readonly spec?: string
   readonly path?: string
   readonly expect?: boolean
-  /** Instead of all models those that are too large to be looked at every time. */
+  /** Selects the models that are too large for the default run. */
   readonly nightly?: boolean
   readonly report?: readonly string[]
-  /** Print the coverage; with a folder's name also write the specs there, annotated. */
+  /** Prints the coverage. Given a folder, it also writes the annotated specs there. */
   readonly coverage?: string | true
   readonly strict?: boolean
 }
 
-/** Of a model that does not say how many states it has, where nobody named it; the search says that it stopped. */
+/** The state limit for a model without an expected verdict, in a run without targets. */
 const mostUnnamed = 1_000_000
 
 function provingBy({ searchOnly }: CheckOptions): { readonly proofWork?: number } {
   return searchOnly ? { proofWork: 0 } : {}
 }
 
-/** Explores models by name, the models of `.mu` files, or the configuration of a corosync.conf; without targets, all shipped. */
+/**
+ * `muster check`: classifies its targets, and passes configurations, status outputs and archives to the other files of this folder. Models
+ * are explored here; without targets, the default selection is.
+ */
 export function run(targets: readonly string[], options: CheckOptions): Promise<number> {
   const tasks = async () => [
     options.matrix
@@ -96,7 +99,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     leader?.alone('the check of a configuration')
     return (await import('./cib.ts')).run(['live CIB'], { ...options, live: true })
   }
-  // A folder may be called like a model.
+  // An argument that looks like the name of a model is taken as one, even if a folder has that name.
   const archives = targets.filter(one => isArchive(one) || (isFolder(one) && !/^[A-Z][A-Za-z\d]*$/.test(one)))
   const statuses = targets.filter(isMembership)
   if (archives.length + statuses.length > 0) {
@@ -167,7 +170,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     return refuse(
       `unknown report format ${options.report?.[none]}; available: ${[...summaries, ...drawings].join(', ')}`,
     )
-  // A report on standard output stands there alone.
+  // A report on standard output must not be mixed with other text.
   const quiet = options.json === true || wanted.some(one => one?.file === undefined)
   if ((options.resume ?? options.checkpoint) !== undefined && models.length !== 1)
     return refuse('--checkpoint and --resume require exactly one model; name it after its file')
@@ -247,21 +250,21 @@ async function explorerOf(
   return (model, limits) => exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
 }
 
-/** A model that does not say what to expect of it is expected to hold. */
+/** A model without an expected verdict is expected to hold. */
 export function held(model: TModel, result: ModelResult): ModelResult {
   if (model.expect.verdict !== undefined || result.report.verdict === 'holds') return result
   const unmet = `it has no \`expect\`, so it should hold; found ${result.report.verdict}`
   return { ...result, unmet: [...result.unmet, unmet] }
 }
 
-/** `.mu` files beside the shipped specs; a file that is one of the shipped ones replaces it. */
+/** Loads the specs of a folder together with further `.mu` files. A file that the folder has already is not loaded twice. */
 async function specsWith(folder: string, more: readonly Source[]): Promise<Specs> {
   const shipped = await loadSpecs(folder)
   const fresh = more.filter(one => !shipped.sources.some(known => known.text === one.text))
   return fresh.length === 0 ? shipped : loadSpecs(folder, fresh)
 }
 
-/** What all models together did not go through; how much that is. */
+/** Prints the combined coverage of all models, and returns the number of uncovered items. */
 function showCoverage(
   results: readonly { readonly result: ModelResult }[],
   sources: readonly Source[],

@@ -26,19 +26,19 @@ export interface CheckCibOptions {
   readonly json?: boolean
   readonly report?: readonly string[]
   readonly faults?: number
-  /** No reductions, however large the cluster is. */
+  /** Disables the reductions, however large the cluster is. */
   readonly exact?: boolean
-  /** Instead of a file, the CIB of the running node with the folder `state`. */
+  /** Checks the CIB of the running node with the state folder `state`, instead of a file. */
   readonly live?: boolean
   readonly state?: string
   readonly maxSeconds?: number
   readonly maxStates?: number
 }
 
-/** Whoever asks for several faults expects to wait. */
+/** The default time limit for a search with more than one fault. */
 const patientSeconds = 900
 
-/** Says whether clusters with these CIBs survive, and what is wrong with them. The exit code is that of the worst verdict. */
+/** Checks each CIB for mistakes, and for faults that the cluster would not survive. The worst verdict gives the exit code. */
 export async function run(files: readonly string[], options: CheckCibOptions): Promise<number> {
   const none = options.report?.find(text => !summaries.some(one => one === parseReportRequest(text)?.format))
   if (none !== undefined) {
@@ -87,14 +87,14 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
   return codeOfWorst(checks.map(one => one.verdict))
 }
 
-/** The text of an error that lies in the input. Throws any other again. */
+/** Returns the message of an error that the input caused, and rethrows any other error. */
 export function refusalOf(file: string, error: unknown): string {
   if (error instanceof Intractable) return `muster: ${file}: ${error.message}\n`
   if (error instanceof WrongRequest) return `muster: ${error.message}\n`
   throw error
 }
 
-/** Gives the text of the errors when the file is no CIB. */
+/** Returns the error text if the file is not a CIB. */
 export async function checkOpened(
   file: string,
   { root, diagnostics, findings, text = '' }: Omit<OpenedCib, 'text'> & { readonly text?: string },
@@ -112,7 +112,7 @@ export async function checkOpened(
     early,
     over: async (doing, states) => {
       watch.tell(() => `${file}: ${doing()}`)
-      // Ctrl-C is heard between two events.
+      // Yield to the event loop, so that Ctrl-C is handled.
       await setImmediate()
       return maxStates !== undefined && states >= maxStates ? 'states' : watch.over()
     },
@@ -120,7 +120,7 @@ export async function checkOpened(
   return withTroubles(check, now)
 }
 
-/** Prints first what is wrong now, lest `holds` be taken for good health. */
+/** Prints the cluster's current problems first, so that `holds` is not mistaken for good health. */
 async function openLive(state: string | undefined, output: NodeJS.WriteStream): Promise<Omit<OpenedCib, 'text'>> {
   const { fromRunning, runningCib } = await import('../shared/live.ts')
   const root = await runningCib(state)

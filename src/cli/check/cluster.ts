@@ -55,7 +55,7 @@ export async function run({ cibs, confs, sbd }: ClusterFiles, options: Options):
   }
 }
 
-/** Gives the text of the errors when the file is no CIB. Of one that Pacemaker refuses nothing is compared. */
+/** Returns the error text if the file is not a CIB. A CIB that was not explored is not compared with the other files. */
 async function checkedCib(file: string, options: Options, watch: Watch) {
   const opened = await openCib(file)
   const check = await checkOpened(file, opened, options, watch).catch(error => refusalOf(file, error))

@@ -39,7 +39,7 @@ function conf({ ids, quorum = [], totem = [], votes = {} }: Cluster): string {
   return file
 }
 
-/** Proofs, and rings that are given up, are tried by themselves: each takes longer than all the rest. */
+/** Proofs and interrupted membership changes have their own tests, since each takes longer than all the rest. */
 const searching = { proofWork: 0, abandoned: 0 }
 
 async function check(cluster: Cluster, faults: number, more: CheckConfOptions = {}): Promise<ConfCheck> {
@@ -48,14 +48,14 @@ async function check(cluster: Cluster, faults: number, more: CheckConfOptions = 
   return made.check
 }
 
-/** What a history leads to, by name, with the length of the schedule. */
+/** The length of the counterexample for each violated property. */
 function histories({ findings }: ConfCheck): Record<string, number> {
   return Object.fromEntries(
     findings.flatMap(one => (one.schedule.length > 1 ? [[one.property, one.schedule.length]] : [])),
   )
 }
 
-/** What is said of the options themselves, by name, with how grave it is. */
+/** The severity of each finding about the options themselves. */
 async function said(cluster: Cluster, faults = 1): Promise<Record<string, string>> {
   const { findings } = await check(cluster, faults)
   return Object.fromEntries(findings.flatMap(one => (one.schedule.length < 2 ? [[one.property, one.severity]] : [])))
@@ -64,7 +64,7 @@ async function said(cluster: Cluster, faults = 1): Promise<Record<string, string
 const upTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1)
 
 describe('checking a configuration', () => {
-  // The surprises of votequorum, each by the shortest way there, boots included.
+  // The known violations of votequorum, each with the length of its shortest counterexample, including the boots.
   it.each<[string, Cluster, number, Record<string, number>]>([
     ['both halves of a pair act', { ids: upTo(2), quorum: ['two_node: 1'] }, 1, { oneQuorate: 3 }],
     ['a pair without wait_for_all', { ids: upTo(2), quorum: ['two_node: 1', 'wait_for_all: 0'] }, 1, { oneQuorate: 3 }],
@@ -114,17 +114,17 @@ describe('checking a configuration', () => {
     ['an option that is not supported', { ids: upTo(3), quorum: ['allow_downscale: 1'] }, { supported: 'note' }],
     ['too few votes expected', { ids: upTo(3), quorum: ['expected_votes: 2'] }, { expectedAll: 'warning' }],
     ['a quorum that is out of reach', { ids: upTo(3), quorum: ['expected_votes: 7'] }, { inReach: 'error' }],
-  ])('says of the options %s', async (_, cluster, expected) => {
+  ])('reports %s among the options', async (_, cluster, expected) => {
     expect(await said(cluster)).toEqual(expected)
   })
 
-  it('counts as corosync 3.1 does, in eight bits, unless it is to be as the manual says', async () => {
+  it('counts votes in eight bits like corosync 3.1, unless it is to follow the manual', async () => {
     const heavy = { ids: upTo(3), votes: { 1: 200, 2: 200, 3: 200 } }
     expect(histories(await check(heavy, 1))).toEqual({ oneQuorate: 3 })
     expect(histories(await check(heavy, 1, { promises: 'manual' }))).toEqual({})
   })
 
-  it('speaks of the nodes by the ids of the file', async () => {
+  it('names the nodes by their ids in the file', async () => {
     const { findings } = await check({ ids: [30, 10, 20], quorum: ['two_node: 1'] }, 1)
     const found = findings.find(one => one.property === 'oneQuorate')
     expect(found?.schedule.map(scene => scene.text)).toEqual([
@@ -159,7 +159,7 @@ describe('checking a configuration', () => {
     expect(await checkConf(path.join(folder, 'nowhere.conf'), {})).toContain('cannot be read')
   })
 
-  it.runIf(thorough)('does not call a configuration safe of which not every order of words was explored', async () => {
+  it.runIf(thorough)('does not call a configuration safe unless every delivery order was explored', async () => {
     const quorum = ['auto_tie_breaker: 1']
     const told = await check({ ids: upTo(6), votes: { 1: 2, 2: 2 }, quorum }, 0)
     const reasons = expect.arrayContaining([expect.stringContaining('only one delivery order')])
@@ -167,25 +167,25 @@ describe('checking a configuration', () => {
     expect(await check({ ids: upTo(6), quorum }, 0)).toMatchObject({ verdict: 'holds' })
   })
 
-  it.runIf(thorough)('explores rings that are given up, in whole where nodes are few', async () => {
+  it.runIf(thorough)('explores interrupted membership changes, completely for few nodes', async () => {
     expect(await check({ ids: upTo(3) }, 1, { abandoned: 1 })).toMatchObject({ verdict: 'holds', reasons: [] })
     const waiting = { ids: upTo(3), quorum: ['wait_for_all: 1'] }
     expect(histories(await check(waiting, 1))).toEqual({})
     const found = { agreed: 4, majorityRecovers: 4 }
     expect(histories(await check(waiting, 1, { abandoned: 1 }))).toEqual(found)
-    // Where that is little more, nobody has to ask for it.
+    // They are explored by default where that costs little.
     const made = await checkConf(conf(waiting), { faults: 1 })
     expect(typeof made === 'string' ? made : histories(made.check)).toEqual(found)
   })
 
-  it('lets an operator command nodes, if that is asked', async () => {
+  it('explores operator commands on request', async () => {
     const made = await check({ ids: upTo(3) }, 2, { commands: 1 })
     const found = made.findings.find(one => one.property === 'oneQuorate')
     expect(found?.schedule.map(one => one.text)).toContainEqual(expect.stringContaining('SetExpectedVotes'))
     expect(await check({ ids: upTo(3) }, 2)).toMatchObject({ verdict: 'holds' })
   })
 
-  it.runIf(thorough)('lets nodes leave where allow_downscale tells that from a crash', async () => {
+  it.runIf(thorough)('explores clean leaves where allow_downscale distinguishes them from crashes', async () => {
     const cluster = { ids: upTo(4), quorum: ['allow_downscale: 1'] }
     const apart = (await check(cluster, 1)).findings.find(one => one.property === 'agreed')
     expect(apart).toMatchObject({ crashes: 0, leaves: 1 })
@@ -197,9 +197,9 @@ describe('checking a configuration', () => {
     expect(await check(cluster, 1, { promises: 'manual' })).toMatchObject({ verdict: 'holds' })
   })
 
-  // Some ten seconds of CPU: there are none smaller.
+  // This takes about ten CPU seconds, and there is no smaller case.
   it.each(thorough ? [1] : [])(
-    'lets many nodes, of which one is chosen by their order, leave as a crash does',
+    'treats a leave as a crash in a large cluster with a tie-breaker',
     async faults => {
       const made = await check({ ids: upTo(6), quorum: ['auto_tie_breaker: 1', 'allow_downscale: 1'] }, faults)
       expect(histories(made)).toEqual({ agreed: 6 })
@@ -207,20 +207,20 @@ describe('checking a configuration', () => {
     },
   )
 
-  it.runIf(thorough)('explores without late speakers, in whole, what with them is too much', async () => {
+  it.runIf(thorough)('completes the search without late senders if the search with them is too large', async () => {
     const cluster = { ids: upTo(4), quorum: ['last_man_standing: 1', 'wait_for_all: 1'] }
     const made = await check(cluster, 2, { maxWork: 10_000 })
     expect(histories(made)).toEqual({ agreed: 6, oneQuorate: 8, majorityRecovers: 7 })
     expect(made.reasons[0]).toMatch(/^members that send .* were partly explored: stopped at the time limit/)
     expect(made.undecided).toEqual(['wholeRecovers'])
-    // Of two ways as long the plainer one is told.
+    // Of two equally long counterexamples, the simpler one is reported.
     const texts = made.findings.flatMap(one => one.schedule.map(({ text }) => text))
     expect(texts.filter(text => text.includes('sends after receiving from'))).toEqual([])
     const stopped = await check(cluster, 2, { maxWork: 100 })
     expect(stopped).toMatchObject({ verdict: 'incomplete', findings: [], stopped: true })
   })
 
-  it('tells of an order of words only where it matters', async () => {
+  it('reports a delivery order only where it matters', async () => {
     const made = await check({ ids: upTo(3), quorum: ['wait_for_all: 1'] }, 2)
     const ordered = (name: string) =>
       made.findings.find(one => one.property === name)?.schedule.filter(({ text }) => text.includes('in the order'))
@@ -228,7 +228,7 @@ describe('checking a configuration', () => {
     expect(ordered('majorityRecovers')).toEqual([])
   })
 
-  it('orders the start of a limit ended the search', async () => {
+  it('lists the undecided properties when a limit ends the search', async () => {
     const limited = await check({ ids: upTo(5), quorum: ['wait_for_all: 1'] }, 2, { maxStates: 20 })
     expect(limited).toMatchObject({
       verdict: 'incomplete',
@@ -236,7 +236,7 @@ describe('checking a configuration', () => {
     })
   })
 
-  it('tells what it knows when the time is over, and what it does not', async () => {
+  it('reports the decided and the undecided properties at the time limit', async () => {
     const ran = await muster('check', conf({ ids: upTo(4) }), '--max-seconds', '0', '--fix')
     expect(ran.status).toBe(2)
     expect(ran.stdout).toContain('keeps quorum without any 1 of its 4 nodes')
@@ -250,7 +250,7 @@ describe('checking a configuration', () => {
     expect(confText({ ...made, cpuSeconds: 1234.5 }, plain)).toBe(confText({ ...made, cpuSeconds: 0.1 }, plain))
   })
 
-  it('says of many nodes what a few come to, as such', async () => {
+  it('labels the results that were obtained with fewer nodes', async () => {
     const many = await check({ ids: upTo(3) }, 0)
     const few = { nodes: 4, proved: ['agreed', 'acts'], violated: ['oneQuorate', 'oneLoss'] }
     const text = confText({ ...many, verdict: 'incomplete', undecided: ['agreed', 'oneQuorate'], few }, plain)
@@ -258,7 +258,7 @@ describe('checking a configuration', () => {
     expect(text).toContain('  with 4 nodes and the same options proved for any number of faults: agreed\n')
   })
 
-  it.runIf(thorough)('is not ended by a limit where all is proved, and says of what', async () => {
+  it.runIf(thorough)('holds despite a limit if all properties are proved, and names them', async () => {
     const made = await checkConf(conf({ ids: upTo(5) }), { faults: 4, maxStates: 20 })
     if (typeof made === 'string') throw new Error(made)
     expect(made.check).toMatchObject({ verdict: 'holds', faults: 4, searched: 2, whole: true, undecided: [] })

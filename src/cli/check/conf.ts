@@ -12,7 +12,7 @@ import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
 
 export interface CheckConfOptions extends AdviceOptions {
   readonly json?: boolean
-  /** Look for the smallest change of options that removes the findings. */
+  /** Searches for the smallest change of options that removes the findings. */
   readonly fix?: boolean
   readonly report?: readonly string[]
 }
@@ -30,8 +30,8 @@ async function surviving(
 }
 
 /**
- * Checks each corosync.conf; those of one cluster are compared as well, since its nodes should all have the same. The exit
- * code is that of the worst verdict. All of it has one limit of time, and Ctrl-C ends all of it.
+ * Checks each corosync.conf, and compares the files of one cluster, which should be identical. The worst verdict gives the exit code. The
+ * time limit and Ctrl-C apply to the whole command.
  */
 export async function run(files: readonly string[], options: CheckConfOptions): Promise<number> {
   const wanted = (options.report ?? []).map(text => ({ text, report: parseReportRequest(text) }))
@@ -63,7 +63,7 @@ function shareOf({ maxSeconds, fix }: CheckConfOptions, files: number): Pick<Che
   return maxSeconds === undefined ? {} : { maxSeconds: maxSeconds / files / (fix ? 2 : 1) }
 }
 
-/** Gives the text of the errors when a file is no configuration. */
+/** Returns the error text if a file is not a valid corosync.conf. */
 export async function toldOf(
   files: readonly string[],
   options: CheckConfOptions,
@@ -79,7 +79,7 @@ export async function toldOf(
   return told
 }
 
-/** What was found of each file is there before anybody looks for a change of it. */
+/** Writes the results. The findings of each file are printed before the search for its fix begins. */
 async function say(told: readonly CheckedConf[], options: Watched, reports: readonly ReportRequest[]): Promise<void> {
   const quiet = options.json === true || reports.some(({ file }) => file === undefined)
   const cures: { readonly fix?: OfferedFix; readonly recommended: Recommended }[] = []

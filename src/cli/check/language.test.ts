@@ -16,7 +16,7 @@ import { unmetOf } from '../../search/explore-models.ts'
 import { linkMachines, modelsOf, packageRoot } from '../../specs/load.ts'
 import { playScenarios } from './play-scenarios.ts'
 
-/** src/docs/reference/language.md teaches by example; an example that is wrong teaches the wrong thing. */
+/** The examples of the language reference are tested, so that they stay correct. */
 const page = readFileSync(path.join(packageRoot(), 'src/docs/reference/language.md'), 'utf8')
 const examples = [...page.matchAll(/```mu\n([\s\S]*?)```/g)].map((found, i) => ({
   number: i + 1,
@@ -46,7 +46,7 @@ describe('src/docs/reference/language.md', () => {
     expect(builtins.filter(name => !pieces.some(one => one.split('(')[0] === name))).toEqual([])
   })
 
-  test.each(examples)('example $number has the verdicts, scenarios and mutants that it says', async ({ text }) => {
+  test.each(examples)('example $number has the verdicts, scenarios and mutants that it declares', async ({ text }) => {
     const files = [{ module: 'example', file: 'example.mu', text }]
     const checked = check(files)
     expect(checked.diagnostics.map(one => `${one.span.line}: ${one.message}`)).toEqual([])
@@ -68,7 +68,7 @@ describe('src/docs/reference/language.md', () => {
       }
   })
 
-  test.each(examples)('example $number is in the one layout', ({ text }) => {
+  test.each(examples)('example $number is formatted', ({ text }) => {
     const { tree } = parse(text, 'example.mu')
     expect(tree && format(tree)).toBe(text)
   })

@@ -20,7 +20,7 @@ import {
 import { thorough } from '../../testing/random.ts'
 import { run } from './matrix.ts'
 
-/** Few options at once: each row takes some tenths of a second. */
+/** Selects the rows with few options, since each row takes some tenths of a second. */
 const asked = ({ options }: MatrixJob) =>
   thorough ||
   options.length < 2 ||
@@ -52,14 +52,14 @@ describe('the table of options', () => {
     for (const one of matrix.rows) expect(one.undecided).toEqual([])
   })
 
-  it('has the quorum device by its votes, and what corosync refuses with one', () => {
+  it('covers the quorum device, and the options that corosync refuses with it', () => {
     expect(faultsOf(row(2, 'qdevice: ffsplit'))).toEqual({})
     expect(faultsOf(row(3, 'qdevice: ffsplit'))).toEqual({ oneQuorate: 1 })
     expect(faultsOf(row(3, 'qdevice: lms'))).toEqual({ reachAlike: 1 })
     expect(faultsOf(row(2, 'wait_for_all', 'qdevice: lms'))).toMatchObject({ wholeWithoutDevice: 0 })
     for (const one of matrix.rows.filter(({ options }) => options.some(name => name.startsWith('qdevice')))) {
       const on = (name: string) => one.options.includes(name)
-      // An odd cluster turns a tie-breaker off that does not wait for all, and then it starts.
+      // With an odd number of nodes and without wait_for_all, corosync disables the tie-breaker and starts.
       const tieBreaker = on('auto_tie_breaker') && (one.nodes === 2 || on('wait_for_all'))
       if (on('two_node') || on('last_man_standing') || tieBreaker) expect(faultsOf(one)).toEqual({ refused: 0 })
       else if (on('auto_tie_breaker')) expect(faultsOf(one)).toMatchObject({ tieBreakerOn: 0 })
@@ -104,12 +104,12 @@ describe('the table of options', () => {
     expect(columnsOf(limited).map(one => one.name)).toContain('fencingNeeded')
   })
 
-  it('has none for what can be said without any history, up to all the faults', async () => {
+  it('has no question mark for properties that need no search', async () => {
     const rowOf = async (...options: string[]) =>
       (await rowOfJob({ nodes: 4, options }, { faults: 2, maxStates: 12, proofWork: 0 })).row
     const [plain, pair, device] = [await rowOf(), await rowOf('two_node'), await rowOf('qdevice: lms')]
     for (const one of [plain, pair, device]) {
-      // Two faults were not even tried otherwise.
+      // The search itself did not reach two faults.
       expect(one.undecided).toContain('wholeRecovers')
       for (const name of ['oneLoss', 'twoNodeOn', 'acts', 'refused']) expect(cellOf(one, name)).toBe('·')
     }
@@ -117,7 +117,7 @@ describe('the table of options', () => {
     expect(cellOf(device, 'leansOnDevice')).toBe('2')
   })
 
-  it('refuses sizes that are none', async () => {
+  it('refuses invalid sizes and report formats', async () => {
     const err = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     for (const nodes of ['0', '5..2', '2..17', 'x']) expect(await run({ nodes })).toBe(4)
     expect(await run({ nodes: '2', report: ['sarif=x'] })).toBe(4)

@@ -20,7 +20,7 @@ export interface CheckMatrixOptions extends CheckLimits {
   readonly promises?: 'manual' | 'corosync31'
   readonly proofWork?: number
   readonly nodes?: string
-  /** Instead of the table, the histories worth playing on real nodes. */
+  /** Lists the histories that are worth reproducing on real nodes, instead of the table. */
   readonly candidates?: boolean
   readonly spec?: string
   readonly report?: readonly string[]
@@ -28,10 +28,10 @@ export interface CheckMatrixOptions extends CheckLimits {
 
 const mostNodes = 16
 const defaultFaults = 2
-/** Of states without names, when candidates are looked for. */
+/** The default state limit of each search with `--candidates`. */
 const mostCandidates = 50_000
 
-/** The table of options: what each choice allows. Exit code 0 when every history was looked at, else 2. */
+/** Prints the findings for each combination of votequorum options. Exit codes: 0 all rows are decided, 2 some are not. */
 export async function run(options: CheckMatrixOptions, leader?: Leader): Promise<number> {
   const sizes = sizesOf(options.nodes ?? '2..4')
   const wanted = (options.report ?? []).map(parseReportRequest)
@@ -76,7 +76,7 @@ async function candidates(
   return left.length === 0 && !ended ? 0 : 2
 }
 
-/** What bounds each row; the processes have rows of their own to search. */
+/** Extracts the search limits of one row. `workers` is omitted, since each process searches whole rows. */
 function limitsIn({
   json,
   nodes,
@@ -88,7 +88,7 @@ function limitsIn({
   return limits
 }
 
-/** All rows, counted on a terminal as they come; after Ctrl-C those that were begun. */
+/** Collects the rows, and shows their count on a terminal. After Ctrl-C it returns the rows that were started. */
 async function told<R>(
   { workers }: CheckMatrixOptions,
   leader: Leader | undefined,
@@ -112,7 +112,7 @@ function page(matrix: Matrix): string {
   return matrixHtml(matrix, { script: part('matrix.js'), style: part('matrix.css') })
 }
 
-/** `4`, `2..8` */
+/** Parses a cluster size such as `4`, or a range such as `2..8`. */
 function sizesOf(text: string): number[] | undefined {
   const found = text.match(/^(\d{1,2})(?:\.\.(\d{1,2}))?$/)
   if (!found) return undefined

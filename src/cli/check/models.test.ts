@@ -9,7 +9,7 @@ const { program, sources } = await loadSpecs()
 if (!program) throw new Error('the specs have errors: muster check says which')
 const machineOf = await linkMachines(program)
 
-/** Enough to see that models are judged by what they say. `.ci/run` judges all of them: `muster check --expect`. */
+/** Small models suffice to test `expect`. `.ci/run` checks all of them with `muster check --expect`. */
 const largest = 200
 const models = [...modelsOf(program).values()].filter(
   ({ expect, world }) =>
@@ -17,7 +17,7 @@ const models = [...modelsOf(program).values()].filter(
 )
 
 describe('the shipped models', () => {
-  test.each(models.map(model => [model.name, model] as const))('%s does what its expect says', async (_, model) => {
+  test.each(models.map(model => [model.name, model] as const))('%s matches its expect', async (_, model) => {
     expect((await exploreModel(model, program, machineOf)).unmet).toEqual([])
   })
 
@@ -30,7 +30,7 @@ describe('the shipped models', () => {
 })
 
 const all = [...program.modules.values()].flatMap(module => module.mutants)
-/** Each shows within a second or two; the others are for `.ci/run`. */
+/** Each of these is caught within two seconds; `.ci/run` tries the others. */
 const soon = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles']
 /** The first takes a minute and more; the others interpret the policy engine for some seconds each. */
 const late = [
@@ -47,7 +47,7 @@ const mutants = thorough
   : all.filter(({ name }) => soon.includes(name))
 
 describe('the mutants of spec/mutants', () => {
-  test('are there', () => expect(mutants.length).toBeGreaterThanOrEqual(soon.length))
+  test('include at least as many as the quick selection', () => expect(mutants.length).toBeGreaterThanOrEqual(soon.length))
   test('all change text that their machine still has', () => {
     const stale = all.filter(({ machine, decl }) => {
       const text = sources.find(one => one.file === machine.file)?.text ?? ''

@@ -10,7 +10,7 @@ const folder = mkdtempSync(path.join(tmpdir(), 'muster-own-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 afterEach(() => vi.restoreAllMocks())
 
-/** Two nodes that tell each other how often they were asked to count. */
+/** Two nodes that send each other a message whenever they are asked to count. */
 const counters = `
 message Ping(n: int)
 signal Count
@@ -77,7 +77,7 @@ describe('specs of one’s own', () => {
     const { said } = await check(text)
     expect(said).toContain(`${path.join(folder, String(count - 1), 'own.mu')}:`)
   })
-  it('with several models in a file: a name picks the one to replay or to put away', async () => {
+  it('with several models in a file: a name selects the one to replay or checkpoint', async () => {
     const two = model('Loud', '') + model('Quiet', quiet)
     expect((await check(two, { path: '0/0' }, true)).said).toContain('exactly one model; name it after its file')
     expect((await check(two, { path: '0/0' }, true, 'Quiet')).said).toContain('heard: 0 → 1')
@@ -90,7 +90,7 @@ describe('specs of one’s own', () => {
     expect(said.match(/^Quiet {2}violated/gm)).toHaveLength(1)
   })
 
-  it('with a model that does not say what to expect: it should hold', async () => {
+  it('with a model without expect: it should hold', async () => {
     for (const options of [{}, { expect: true }]) {
       const { code, said } = await check(model('Quiet', quiet), options)
       expect(said).toContain('it has no `expect`, so it should hold; found violated')
@@ -100,10 +100,10 @@ describe('specs of one’s own', () => {
     expect((await check(model('Quiet', quiet), { expect: true }, true)).code).toBe(1)
     expect((await check(model('Quiet', quiet.replace('==', '>=')))).code).toBe(0)
   })
-  it('with one that says so is checked against that', async () => {
+  it('with a model that has an expect: it is checked against that', async () => {
     expect((await check(model('Quiet', `${quiet} expect violated quiet`))).code).toBe(0)
   })
-  it('leave out a beginning that others are made of', async () => {
+  it('skip a base model without expect', async () => {
     const { code, said } = await check(`${model('Base', quiet)}\nmodel Real of Base { expect violated quiet }\n`)
     expect(said).toContain('1 of 1 models')
     expect(code).toBe(0)
@@ -111,7 +111,7 @@ describe('specs of one’s own', () => {
   it('without any model are misuse', async () => {
     expect(await check('')).toEqual({ code: 4, said: 'muster: there is no model in these specs\n' })
   })
-  it('whose world has no links hold nothing: what is sent never arrives', async () => {
+  it('are vacuous if the world has no links, since no message arrives', async () => {
     const { code, said } = await check(model('Quiet', quiet, ''), {}, true)
     expect(said).toContain('Ping never arrived: the world has no `links`')
     expect(code).toBe(3)
@@ -130,7 +130,7 @@ describe('scenarios of one’s own specs', () => {
   it.each([
     ['of a folder', false],
     ['of a file', true],
-  ])('%s that go wrong end the check with 1, and tell the line and what was there', async (_, named) => {
+  ])('%s that fail make the check exit with 1, and report the line and the values', async (_, named) => {
     const { code, said } = await check(base + right + wrong, {}, named)
     expect(said).toMatch(
       /scenario "they shout" fails \(.*own\.mu:\d+\): expected 2\.heard == 2\n +2\.Counter\.heard: 1\n/,
@@ -138,7 +138,7 @@ describe('scenarios of one’s own specs', () => {
     expect(said).toContain('1 of 2 scenarios pass')
     expect(code).toBe(1)
   })
-  it('are in the JSON, by the schema', async () => {
+  it('appear in the JSON, which matches its schema', async () => {
     const { code, said } = await check(base + wrong, { json: true })
     const schema = JSON.parse(readFileSync(new URL('../../report/check.schema.json', import.meta.url), 'utf8'))
     const json = JSON.parse(said)

@@ -6,12 +6,12 @@ import type { TModel, TScenario } from '../../lang/typed.ts'
 import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../../specs/load.ts'
 import { noModel } from '../../specs/no-model.ts'
 
-/** What one call of `muster check` looks at. */
+/** The models and scenarios that one call of `muster check` runs. */
 export interface Selection {
   readonly models: readonly TModel[]
-  /** Scripted tests; of models that are named, none. */
+  /** Empty if models were selected by name alone. */
   readonly scenarios: readonly TScenario[]
-  /** What is left out although somebody may count on it, and why. */
+  /** Messages that explain why a model was skipped. */
   readonly notes: readonly string[]
 }
 
@@ -19,17 +19,17 @@ interface Asked {
   readonly files: readonly string[]
   readonly names: readonly string[]
   readonly nightly: boolean
-  /** An option takes one model only, so a name picks it from the files instead of adding to them. */
+  /** An option requires exactly one model, so a name selects it instead of adding to the models of the files. */
   readonly single?: boolean
 }
 
-/** Models larger than this are for the night: without a name they are left out. */
+/** Models with more states than this run only by name, or with `--nightly`. */
 export const largest = 1_000_000
 
 /**
- * All models of these files and of these names; if a name is of one of the files, the named models alone. Without any,
- * all that say what to expect of them; of a folder of one's own also those
- * that do not, but for models that others are made of: these may be no more than a beginning.
+ * Selects the models of the given files and names; if a named model is in one of the files, only the named models. Without targets, it
+ * selects the models with an expected verdict, and the user's models without one. Base models of the latter kind are skipped, since they
+ * may be incomplete.
  */
 export function chosen(specs: Specs, { files, names, nightly, single }: Asked): Selection | string {
   const program = specs.program as NonNullable<Specs['program']>
@@ -67,7 +67,7 @@ export function chosen(specs: Specs, { files, names, nightly, single }: Asked): 
   return { models, scenarios, notes }
 }
 
-/** Of files that are not shipped like this, models without `expect` that no other is made of. */
+/** The models of the user's own files that have no expected verdict and are not the base of another model. */
 function silentIn(sources: readonly Source[], models: readonly TModel[]): TModel[] {
   const shipped = new Set(readSources(path.join(packageRoot(), 'spec')).map(one => one.text))
   const own = new Set(sources.filter(one => !shipped.has(one.text)).map(one => one.module))
@@ -75,7 +75,7 @@ function silentIn(sources: readonly Source[], models: readonly TModel[]): TModel
   return models.filter(one => one.expect.verdict === undefined && own.has(one.module) && !bases.has(one.name))
 }
 
-/** The names of the models that others are made of. */
+/** The names of the models that other models extend with `of`. */
 export function basesIn(sources: readonly Source[]): Set<string | undefined> {
   const own = sources.filter(one => !isLibrary(one))
   return new Set(own.flatMap(({ text }) => [...text.matchAll(/^model \w+ of (\w+)/gm)].map(one => one[1])))

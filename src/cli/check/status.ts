@@ -11,7 +11,7 @@ import { exitCodes } from '../shared/verdict-code.ts'
 
 const largestStatus = 4 * 2 ** 20
 
-/** Says what status outputs show to be wrong, without exploring anything. */
+/** Reports the problems that status outputs show, without a search. */
 export function checkStatus(files: readonly string[], json: boolean): number {
   const texts: StatusText[] = []
   for (const file of files)
@@ -27,7 +27,7 @@ export function checkStatus(files: readonly string[], json: boolean): number {
   return other ? refuse(`${other.file} is no status: check it separately`) : tellStatus(texts, json)
 }
 
-/** An output that has nothing to tell may have been cut short, so it does not hold. */
+/** An output that yields no diagnosis may be truncated, so its verdict is `incomplete`. */
 export function tellStatus(texts: readonly StatusText[], json: boolean): number {
   const now = troublesIn(texts)
   const verdict = now.length === 0 ? 'incomplete' : verdictOf(now)
@@ -40,7 +40,7 @@ export function tellStatus(texts: readonly StatusText[], json: boolean): number 
   return exitCodes[verdict]
 }
 
-/** A cluster that is in trouble now does not hold, whatever it would survive. */
+/** Adds the current problems to a check. A cluster with a current fault does not hold, whichever faults it would survive. */
 export function withTroubles(
   explored: CibCheck,
   now: readonly Trouble[],
@@ -54,8 +54,8 @@ export function withTroubles(
 }
 
 /**
- * A status alone shows neither options nor constraints: who asks what is wrong now is not told of assumed future faults,
- * nor of an assumed cause beside one that the status shows.
+ * A status shows neither options nor constraints, so they were assumed. This drops the findings about future faults and, if the status
+ * itself shows a fault, all findings except the diagnostics from reading it.
  */
 function presentOnly(check: CibCheck, shown: Verdict): CibCheck {
   const findings = check.findings

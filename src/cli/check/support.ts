@@ -9,7 +9,7 @@ import { tellStatus } from './status.ts'
 
 const most = { ofFile: 4 * 2 ** 20, files: 64 }
 
-/** Tells what the statuses in support archives show, then lets `check` have one configuration of each kind. */
+/** Reports the status outputs in support archives, then passes one configuration file of each kind to `check`. */
 export async function checkSupport(
   given: readonly string[],
   quiet: boolean,
@@ -51,7 +51,7 @@ function settingsIn(text: string): string {
   return text.replace(/^[ \t]*#.*/gm, '').replace(/\s+/g, '')
 }
 
-/** By Pacemaker's order of versions. The copy on disk has no status, and `num_updates` 0. */
+/** Selects the CIB with the highest version, in Pacemaker's order. The copy on disk has no status, and `num_updates` 0. */
 function newest(cibs: readonly string[]): string | undefined {
   const versions = cibs.map(file => {
     const head = textIn(plainHeadOf(file, 4_096))

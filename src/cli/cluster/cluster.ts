@@ -24,25 +24,25 @@ import { viewMembers } from './view-members.ts'
 
 export interface ClusterOptions {
   readonly config: string
-  /** A file of acts; without it they are made from the seed. */
+  /** A fault script. By default the faults are generated from the seed. */
   readonly faults?: string
   readonly seed?: number
-  /** Seconds; 20 without it. */
+  /** In seconds; the default for random faults is 20. */
   readonly duration?: number
-  /** New or empty, or left by an earlier run, which is then replaced. A fresh one in the system's place without it. */
+  /** It must be new, empty, or left by an earlier run, whose files are replaced. The default is a new temporary folder. */
   readonly directory?: string
-  /** The nodes have this group with views, and a process in it runs beside each. */
+  /** A group with views, which gets one member process on each node. */
   readonly views?: string
-  /** The file of a CIB: the nodes run its resources. */
+  /** The CIB file whose resources the nodes run. */
   readonly cib?: string
-  /** Milliseconds that the start of a node may take; 30 s without it. */
+  /** The time limit for starting a node, in milliseconds; the default is 30 s. */
   readonly startLimit?: number
   readonly json?: boolean
 }
 
-/** What became of a run, or why there was none. */
+/** The result of a run, or the reason why there was none. */
 export type ClusterResult =
-  /** `why` is for a person: the findings with their places, or what is wrong with the folder. */
+  /** `why` is the text for the user: the rendered diagnostics, or the problem with the folder. */
   | { readonly kind: 'refused'; readonly diagnostics: readonly Diagnostic[]; readonly why: string }
   /** A node did not start or answer in time, so nothing was checked. */
   | { readonly kind: 'timeout'; readonly directory: string; readonly repeat: string; readonly why: string }
@@ -51,7 +51,7 @@ export type ClusterResult =
       readonly directory: string
       readonly seed: number
       readonly faults: readonly FaultAct[]
-      /** The command that does the same again; the network and the clocks are real, so what comes of it may differ. */
+      /** The command that repeats the run. The network and the clocks are real, so its result may differ. */
       readonly repeat: string
       readonly run: ClusterRun
       readonly judgement: Judgement
@@ -59,7 +59,7 @@ export type ClusterResult =
 
 const misuse = 4
 
-/** 0: all events are as the spec has it; 1: some are not, or a node ended by itself; 2: undetermined, or a timeout; 4: misuse. */
+/** Exit codes: 0 the traces conform, 1 they do not or a node exited unexpectedly, 2 undetermined or timed out, 4 misuse. */
 export async function run(options: ClusterOptions): Promise<number> {
   const result = await runCluster(options, line => process.stderr.write(`${line}\n`))
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
@@ -79,7 +79,7 @@ export function exitCode(result: ClusterResult & { readonly kind: 'ran' }): numb
   return result.run.surprises.length > 0 ? 1 : exitCodes[result.judgement.judgement]
 }
 
-/** Runs every node of a corosync.conf here, through faults, and rechecks what they recorded. */
+/** Runs all nodes of a corosync.conf on this machine, injects faults, and checks the recorded traces against the specs. */
 export async function runCluster(options: ClusterOptions, progress: (line: string) => void): Promise<ClusterResult> {
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
   const findings = renderDiagnostics([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text)
@@ -127,7 +127,7 @@ interface Plan {
   readonly refused?: { readonly diagnostics: readonly Diagnostic[]; readonly why: string }
 }
 
-/** The script, or faults made from the seed; a fault is noticed and dealt with in about token and consensus. */
+/** Reads the fault script, or generates faults from the seed. The ring recovers from a fault in about token + consensus. */
 function plan(conf: CorosyncConf, { faults, duration: seconds }: ClusterOptions, seed: number): Plan {
   const nodes = conf.nodes.map(node => node.id)
   const { token, consensus } = conf.totem
@@ -163,7 +163,7 @@ function viewLine({ group, phase, reason, view, standing }: ViewStatus): string 
 
 const mark = 'muster-cluster.txt'
 
-/** A folder for one run: what an earlier run left there goes, anything else stays, and then there is no run. */
+/** Prepares the folder of a run. It removes the files of an earlier run, and refuses any other folder that is not empty. */
 function emptyFolder(wanted: string | undefined): string | { readonly wrong: string } {
   const folder = wanted ?? mkdtempSync(path.join(tmpdir(), 'muster-'))
   try {

@@ -18,7 +18,7 @@ export interface SimulateOptions extends Partial<ClusterOptions> {
 
 const longestDuration = 86_400
 
-/** 0: no seed violates a property; 1: one does; 4: misuse. */
+/** Runs `muster cluster --simulate`. Exit codes: 0 no seed violates a property, 1 a seed does, 4 misuse. */
 export async function run(options: SimulateOptions): Promise<number> {
   try {
     return await simulate(options)
@@ -54,7 +54,7 @@ async function simulate(options: SimulateOptions): Promise<number> {
   return found ? 1 : 0
 }
 
-/** A drawn CIB comes first. A user's own is not printed: it may hold secrets. */
+/** A generated CIB is printed before the logs. A user's CIB is not, since it may hold secrets. */
 async function logsOf(campaign: Campaign, seed: number, known: readonly string[] | undefined): Promise<string[]> {
   const trial = drawTrial(campaign, seed)
   const lines = campaign.setup ? [] : trial.setup.sites.map(one => one.cib)

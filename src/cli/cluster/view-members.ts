@@ -1,24 +1,24 @@
 import { connectViews, type ViewName, type ViewsClient, type ViewsEvent } from '../../client/index.ts'
 
-/** The processes of a group with views, one beside each node. */
+/** The member processes of a group with views, one for each node. */
 export interface ViewMembers {
-  /** Resolves when all have hung up. */
+  /** Resolves when all members have disconnected. */
   readonly close: () => Promise<void>
 }
 
 export interface MembersOptions {
   readonly group: string
   readonly nodes: readonly { readonly id: number; readonly socket: string }[]
-  /** A line for people. */
+  /** Prints a progress line. */
   readonly say: (line: string) => void
 }
 
-/** How long a process waits before it looks for its node again, in milliseconds. */
+/** The delay before a member reconnects to its node, in milliseconds. */
 const patience = 200
 
 /**
- * Each process outlives its node and comes back with the state that it has; evicted, it throws that away and restarts. In every
- * view the lowest member says something, and what a process has heard in its views is its state.
+ * Each member outlives its node and rejoins with its state, which is its last view and the number of messages received. An evicted member
+ * discards that state and joins again. In every view the lowest member sends one message.
  */
 export function viewMembers({ group, nodes, say }: MembersOptions): ViewMembers {
   const clients = new Map<number, ViewsClient>()

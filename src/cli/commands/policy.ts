@@ -1,6 +1,6 @@
 import { json, leave, repeated, Verb } from './verb.ts'
 
-/** Those with a letter are crm_simulate's, so that a script can call either. */
+/** The short options are those of crm_simulate, so that a script can call either program. */
 export const policy: Verb = new Verb(
   'policy [cib]',
   'compute placement and actions for a CIB, like crm_simulate',

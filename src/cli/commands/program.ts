@@ -35,7 +35,7 @@ export const verbs: Readonly<Record<string, readonly Verb[]>> = {
   'Get help': [tour, explain],
 }
 
-/** The command line, ready to parse. */
+/** Builds the parser of the command line. */
 export function program(): Command {
   const muster = new Command('muster')
     .description('High-availability cluster protocols: model-check them, run them, and check their traces.')

@@ -16,7 +16,7 @@ import { loadBooth } from '../shared/load-booth.ts'
 import { refuse } from '../shared/refuse.ts'
 import type { ConformOptions } from './options.ts'
 
-/** Judges each capture for itself, and gives the exit code. */
+/** Checks each packet capture separately, and returns the exit code. */
 export async function conformCaptures(
   files: readonly string[],
   program: TProgram,
@@ -64,7 +64,7 @@ export async function conformCaptures(
   return judgements.some(one => one === 'undetermined' || one === 'partly explained') ? exitCodes.undetermined : 0
 }
 
-/** The key, or what is wrong with its file. */
+/** Returns the key, or an error message about its file. */
 function keyIn(file: string): Uint8Array | string {
   try {
     accessSync(file, constants.R_OK)

@@ -17,10 +17,9 @@ import { conformSupport } from './support.ts'
 import { judgeTraces, programOf } from './traces.ts'
 
 /**
- * Judges the traces of one run, or the logs of one cluster, all files together, or captures of the wire, each file for
- * itself; which they are, their content tells. Of logs FILE=ID says whose they are. Exit codes: accepted 0, rejected 1, undetermined 2, misuse 4; of several captures the first that is
- * rejected gives the code, else the first that is undetermined. An explanation that does not reach the end makes 2: the machine
- * cannot do what was seen, which may be the fault of either.
+ * `muster conform`: checks the traces of one run or the logs of one cluster together, or each packet capture separately. The content of
+ * the files determines their kind; FILE=ID names the node that wrote a log. Exit codes: 0 accepted, 1 rejected, 2 undetermined, 4 misuse.
+ * A partly explained capture gives 2, since either the spec or the captured program may be at fault.
  */
 export async function run(files: readonly string[], options: ConformOptions): Promise<number> {
   if (options.schema) {
@@ -42,7 +41,7 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
       name => options[name],
     )
     if (other !== undefined) return misuse(`muster: --${other} does not apply to pe-input files\n`)
-    // What happened comes first; the verdict is that on the transitions.
+    // The incident is reported first, but only the transitions determine the verdict.
     let incident: Incident | undefined
     if (series.logs.length > 0 && !options.json && kept.every(isReport)) await ofReports()
     else if (series.logs.length > 0)
@@ -59,7 +58,7 @@ async function judge(
   options: ConformOptions,
   nameOf: (file: string) => string,
 ): Promise<number> {
-  // Events may stand among lines of any other kind.
+  // The events of a plain trace may be mixed with any other lines.
   const plain = options.map !== undefined || files.some(isPlainTrace)
   const kinds = files.map(file => (plain ? 'trace' : kindOf(file)))
   const [kind = 'trace'] = kinds
@@ -110,7 +109,7 @@ async function judgeLogs(
   nameOf: (file: string) => string,
   sources: InputSources = { files: [], reports: [] },
 ): Promise<number> {
-  // Checking all shipped specs takes longer than reading most logs.
+  // Load only the monitor for logs: type-checking all shipped specs takes longer than reading most logs.
   const laws = () => readSources(shippedFolder()).filter(one => one.module === 'log-laws')
   const program = programOf(
     await (options.spec === undefined ? loadUsed(shippedFolder(), ...laws()) : loadSpecs(options.spec)),
@@ -141,7 +140,7 @@ function misuse(text: string): number {
   return 4
 }
 
-/** FILE=ID marks a text as a log, whatever it looks like. */
+/** FILE=ID marks a text file as a log, even if it is not recognised as one. */
 function kindOf(argument: string): RecordingKind {
   const { file, node } = logFileOf(argument)
   const kind = recordingKind(file)

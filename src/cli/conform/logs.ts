@@ -20,7 +20,7 @@ export interface LogOptions {
   readonly sources: InputSources
 }
 
-/** Judges the logs of the nodes of one cluster, all together. */
+/** Checks the logs of all nodes of one cluster together. */
 export async function conformLogs(
   files: readonly LogFile[],
   program: TProgram,
@@ -53,7 +53,7 @@ export async function conformLogs(
   return exitCodes[judgement.judgement]
 }
 
-/** What logs tell, without a verdict; nothing where they cannot be read or attributed to nodes. */
+/** Reconstructs the incident without a verdict. Returns undefined if the logs cannot be read or attributed to nodes. */
 export async function incidentIn(
   files: readonly LogFile[],
   nameOf: LogOptions['nameOf'],

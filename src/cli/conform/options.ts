@@ -3,10 +3,10 @@ import type { TraceOptions } from './traces.ts'
 export interface ConformOptions extends TraceOptions {
   readonly json?: boolean
   readonly schema?: boolean
-  /** Captures are explained by the machine as well. */
+  /** Also reproduces the captured packets with the Totem spec. */
   readonly explain?: boolean
-  /** Files with the keys of a captured ring over knet. */
+  /** The key files that decrypt captured knet traffic. */
   readonly authkey?: readonly string[]
-  /** The corosync.conf of the cluster whose logs are judged. */
+  /** The corosync.conf for logs, or the booth.conf for captures. */
   readonly config?: string
 }

@@ -6,10 +6,10 @@ import type { TransitionLog } from '../../logs/transitions.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { openCib } from '../shared/load-cib.ts'
 
-/** Each node numbers its own inputs, so a report has several of one name. */
+/** Each node numbers its own pe-input files, so a report can have several with one name. */
 const mostOfName = 32
 
-/** Replays a decision from the first of the files that is its input, and compares it with the log. */
+/** Replays a decision from each candidate file until one matches the log. Otherwise a mismatch takes precedence. */
 export async function outcomeOf(
   decision: SavedDecision,
   files: readonly string[],
@@ -24,7 +24,7 @@ export async function outcomeOf(
   return best
 }
 
-/** Nothing for the file of another node. */
+/** Returns undefined if the file is not the input of this decision, as when another node saved it. */
 async function attempt(
   { entry, saved }: SavedDecision,
   file: string,

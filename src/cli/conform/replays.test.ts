@@ -17,7 +17,7 @@ const input = path.join(recorded, 'pe-input-2.bz2')
 const top = mkdtempSync(path.join(tmpdir(), 'muster-replay-'))
 afterAll(() => rmSync(top, { recursive: true }))
 
-/** The log under var/log of a new folder, and copies of files by their paths there. */
+/** Creates a folder with the log under var/log, and with copies of `files` at the given paths. */
 function host(log: string, files: Record<string, string> = {}): string {
   const folder = mkdtempSync(path.join(top, 'host-'))
   mkdirSync(path.join(folder, 'var/log'), { recursive: true })

@@ -8,17 +8,17 @@ import type { Outcome, ReplayedAnswer } from '../../logs/replay/replay.ts'
 import type { Teller } from '../../logs/tellers.ts'
 import { type TransitionLog, transitionsIn } from '../../logs/transitions.ts'
 
-/** Where the scheduler's inputs may be, other than beside the logs. */
+/** Further sources of pe-input files, in addition to the folders of the logs. */
 export interface InputSources {
   readonly files: readonly string[]
   /** Folders and tarballs that have yet to be searched. */
   readonly reports: readonly string[]
 }
 
-/** The first answers are replayed, since each replay may take seconds. */
+/** Only the first answers are replayed, since each replay may take seconds. */
 const mostReplayed = 5
 
-/** The incident with the decisions of its answers replayed, as far as their inputs are found. */
+/** Replays the scheduler decisions behind the incident's answers, where their pe-input files are found. */
 export async function withReplays(
   incident: Incident,
   tellers: readonly Teller[],
@@ -45,7 +45,7 @@ export async function withReplays(
       read.set(text.file, log)
       return log
     }
-    // The scheduler is loaded only where there is something to replay.
+    // The scheduler is loaded only if there is a file to replay.
     const outcome =
       files.length === 0 ? missing : await (await import('./outcome.ts')).outcomeOf(decision, files, logOf)
     answers[i] = withOutcome(answer, decision, outcome)
@@ -55,7 +55,7 @@ export async function withReplays(
 
 const missing: Outcome = { result: 'missing', problems: [], causes: [] }
 
-/** In the folder of a log, in `pengine` there, and where Pacemaker keeps it if the log is under `var/log`. */
+/** Finds a pe-input file in the log's folder, in its subfolder `pengine`, and in `var/lib` if the log is under `var/log`. */
 function beside(log: string, name: string): readonly string[] {
   const folder = path.dirname(log)
   const variable = /^(.*\/var)\/log(?:\/|$)/.exec(path.resolve(folder))?.[1]

@@ -6,7 +6,10 @@ import { sieved } from '../../logs/sieve.ts'
 import { refuse } from '../shared/refuse.ts'
 import type { InputSources } from './replays.ts'
 
-/** Gives `judge` the logs in folders and tarballs, and the other arguments but pe-input files. What was read in part is not accepted. */
+/**
+ * Passes `check` the logs found in folders and tarballs, and all other arguments except pe-input files. If the input was read only in
+ * part, `accepted` becomes `undetermined`.
+ */
 export async function conformSupport(
   given: readonly string[],
   judge: (logs: readonly string[], sources: InputSources, gaps: readonly string[]) => Promise<number>,

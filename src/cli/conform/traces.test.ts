@@ -23,7 +23,7 @@ machine Thinker { on start { emit Answer(n: ${answer}) } }
 stack Thinkers = Thinker
 model Thinking { nodes 1 of Thinkers }`
 
-test("in a project, a trace of an earlier text is judged by today's", async ({ onTestFinished }) => {
+test('in a project, a trace of an earlier spec is checked against the current one', async ({ onTestFinished }) => {
   const machines = [(await specsOf(spec('42'))).machineOf('Thinker')]
   const node = { stack: { name: 'Thinkers', machines }, self: 1, contexts: [{ self: 1, config: {} }] }
   const lines = recorder(node, initialState(node), { incarnation: 0, changes: false, model: 'Thinking' })

@@ -29,9 +29,9 @@ import { importApp } from '../shared/load-app.ts'
 
 export interface TraceOptions {
   readonly model?: string | undefined
-  /** A folder of specs to judge by instead of the project's or the shipped ones. */
+  /** A folder of specs to use instead of the project's or the shipped ones. */
   readonly spec?: string | undefined
-  /** A file that translates the words of a program to those of its spec. */
+  /** A file that maps the names in a program's traces to those of its spec. */
   readonly map?: string | undefined
   /** A module that exports `externs`. */
   readonly app?: string | undefined
@@ -39,7 +39,7 @@ export interface TraceOptions {
   readonly mixed?: boolean
 }
 
-/** The judgement of the traces of one run, plain or recorded by generated nodes; or the text of a misuse. */
+/** Checks the traces of one run, which are plain or recorded by generated nodes. Returns an error text on misuse. */
 export async function judgeTraces(files: readonly string[], options: TraceOptions = {}): Promise<Judgement | string> {
   const mapping = options.map === undefined ? undefined : mappingIn(options.map)
   if (typeof mapping === 'string') return `muster: ${mapping}\n`
@@ -52,7 +52,7 @@ export async function judgeTraces(files: readonly string[], options: TraceOption
   const { model, spec, app, mixed = false } = options
   const refused = app === undefined ? undefined : await provideFrom(app, program)
   if (refused !== undefined) return `muster: ${refused}\n`
-  // An author edits the spec all the time, and wants to know whether the runs on file still fit it.
+  // In a project, a trace of an earlier version of the spec is checked against the current version.
   const edited = own && spec === undefined ? editedSince(files, program) : []
   if (!plain && edited.length === 0) {
     const laws = await lawsOf(spec === undefined ? await recordedBy(files, program) : program, model)
@@ -75,7 +75,7 @@ async function provideFrom(app: string, program: TProgram): Promise<string | und
   }
 }
 
-/** A step that cannot be replayed for want of a function says nothing against the run. */
+/** A step that cannot be replayed because an extern function is missing makes the verdict undetermined, not rejected. */
 function unlessExtern(judgement: Judgement): Judgement {
   if (judgement.judgement !== 'rejected') return judgement
   const { rejection, ...rest } = judgement
@@ -84,13 +84,13 @@ function unlessExtern(judgement: Judgement): Judgement {
   return { ...rest, judgement: 'undetermined', reasons: [why], diagnostics: [] }
 }
 
-/** Or its errors, printed. */
+/** Returns the program, or its rendered diagnostics if it has errors. */
 export function programOf({ program, sources, diagnostics }: Specs): TProgram | string {
   const texts = new Map(sources.map(source => [source.file, source.text]))
   return program ?? printDiagnostics(diagnostics, texts, { colour: pc.isColorSupported })
 }
 
-/** Inside a project too, Muster's own nodes and examples are judged by the shipped specs. */
+/** Whether the trace is of the project's model. Muster's own nodes and examples are checked against the shipped specs. */
 async function ranOwnModel([header]: readonly Header[]): Promise<boolean> {
   if (!header || projectRoot() === undefined) return false
   if (header.model === undefined) return hasUserMachine(header.machines)

@@ -11,7 +11,7 @@ import { Intractable } from '../../policy/intractable.ts'
 import { openCib } from '../shared/load-cib.ts'
 import { misuse } from '../shared/verdict-code.ts'
 
-/** Judges the transitions of a Pacemaker cluster, with one input in memory at a time. */
+/** Checks the transitions of a Pacemaker cluster, with one pe-input file in memory at a time. */
 export async function conformTransitions(
   { inputs, logs: files }: Series,
   json: boolean,

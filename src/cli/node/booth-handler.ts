@@ -6,17 +6,17 @@ import { realAgents } from '../../runtime/resources/agents/system.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 
 export interface HandlerOptions {
-  /** By ticket: a program or a folder of programs, and the arguments. */
+  /** For each ticket, a program or a folder of programs, followed by the arguments. */
   readonly commands: ReadonlyMap<string, readonly string[]>
   readonly address: string
   readonly name: string
   readonly file: string
 }
 
-/** The spec ends a run, by the signal. */
+/** In effect no timeout: the spec cancels a handler through the abort signal. */
 const week = 7 * 86_400_000
 
-/** With boothd's environment. The programs of a folder run in the order of their names, until one fails. */
+/** Runs a ticket's handler with the environment that boothd sets. The programs of a folder run by name order, until one fails. */
 export function handlerRunner({ commands, address, name, file }: HandlerOptions): RunHandler {
   return async ({ ticket, expires, signal }) => {
     const [target = '', ...args] = commands.get(ticket) ?? []

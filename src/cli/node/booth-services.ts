@@ -13,12 +13,12 @@ import type { NodeOptions } from './options.ts'
 export interface BoothServiceOptions {
   readonly self: NodeId
   readonly key: Uint8Array | undefined
-  /** What `--cib` names, or its default. */
+  /** The value of `--cib`, or its default. */
   readonly command: string | undefined
   readonly folder: string
 }
 
-/** For `MemberOptions.services`: booth's clients, and the replication of configuration. */
+/** Builds the services of a booth member: configuration replication, and the server for booth's clients. */
 export function boothServices(
   conf: BoothConf,
   options: NodeOptions,
@@ -55,7 +55,7 @@ export function boothServices(
   return async member => {
     const { daemon, tickets, traffic, configuration } = member
     const port = conf.members.find(one => one.id === self)?.port ?? conf.port
-    // In this order, nothing is left open when the settings are refused; and no client comes before the hosts have started.
+    // Replication starts first, so that no socket is left open if its settings are refused, and no client precedes its hosts.
     const replicating = await replication(member)
     const clients = await serveClients({
       ...{ self, members, port, key, tickets, traffic, maxtimeskew: conf.maxtimeskew },

@@ -22,9 +22,9 @@ import { tlsOf } from './tls.ts'
 
 const misuse = 4
 
-/** One member of a booth.conf, until it is stopped (0) or halts (1). */
+/** Runs one member of a booth.conf until it is stopped (0) or halts (1). */
 export async function run(options: NodeOptions): Promise<number> {
-  // A member never has much to compute.
+  // A member computes little, so it needs only a small heap.
   setHeapPolicy('frugal')
   const conf = await loadBooth(options.config)
   if (!conf) return misuse
@@ -86,7 +86,7 @@ function ownMember({ file, members }: BoothConf, place: number | undefined): Own
   return own ? (own as Own) : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
 }
 
-/** At the line of the option that the reason names, else at that of the ticket. */
+/** Points at the line of the option that the reason names, or else at the line of the ticket. */
 function refusal({ file }: BoothConf, ticket: TicketConf, why: string): string {
   const { at } = why.split(' ').flatMap(word => ticket.written.get(word) ?? [])[0] ?? ticket
   return `${file}:${at.line}: ${why} for ticket ${ticket.name}`

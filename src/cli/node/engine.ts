@@ -4,15 +4,15 @@ import type { Named } from '../../core/machine.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
 import { setHeapPolicy } from '../../runtime/host/garbage.ts'
 
-/** What a function must have run before V8 optimises it, in bytes of its code. */
+/** V8's interrupt budget: the bytes of bytecode that a function executes before it is considered for optimisation. */
 const budgets = { usual: 67_584, idle: 8 * 67_584 } as const
 /** Later releases of V8 have no such flag, and print an error. */
 const hasBudget = process.versions.node.startsWith('20.')
 
 /**
- * Loads a daemon, and sets V8 up for a process that is mostly idle. Modules survive every collection, so V8 would answer their loading
- * with 16 MiB more for young objects. And it would optimise the handling of an idle ring's tokens and pings, which for minutes costs
- * more than it saves.
+ * Loads a daemon, and tunes V8 for a mostly idle process. Modules survive every collection, so loading them would grow the young
+ * generation by 16 MiB. V8 would also optimise the handling of an idle ring's tokens and pings, which for minutes costs more than it
+ * saves.
  */
 export async function loadFrugally<T>(load: () => Promise<T>): Promise<T> {
   setBudget(budgets.idle)
@@ -24,11 +24,11 @@ export async function loadFrugally<T>(load: () => Promise<T>): Promise<T> {
   }
 }
 
-/** A node that carries the traffic of applications or binds many satellites is not idle: there the larger budget costs a quarter more CPU a message. */
+/** Restores the usual budget on a node with much traffic or many satellites, where the idle budget costs 25% more CPU per message. */
 export function optimiseForTraffic(): Service {
   let deliveries = 0
   const delivered = (): void => void (++deliveries === 1000 && setBudget(budgets.usual))
-  // Their transitions hold up the ring.
+  // With this many satellites, computing a transition delays the ring.
   const expects = (signal: Named): void =>
     void ((signal as Expecting).satellites.size >= 50 && setBudget(budgets.usual))
   return {

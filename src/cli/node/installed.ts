@@ -8,8 +8,8 @@ import type { NodeOptions } from './options.ts'
 const firstCib = '/etc/muster/cib.xml'
 
 /**
- * Without `--config` a node is the one that is installed on this machine, and runs resources. With `--corosync-ipc` they are
- * usually Pacemaker's, and a CIB that a takeover left behind must not start a second resource manager.
+ * Without `--config`, the node uses the paths of the installation and runs resources. With `--corosync-ipc`, Pacemaker usually runs them,
+ * so a CIB left behind by a takeover must not start a second resource manager.
  */
 export function withDefaults({ config, ...given }: Partial<NodeOptions>): NodeOptions | { readonly wrong: string } {
   if (config !== undefined) return { config, ...given }

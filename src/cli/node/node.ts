@@ -43,7 +43,10 @@ const boothFlags = [
   ['replication', '--replication'],
 ] as const
 
-/** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), until it halts (1), or until a member kills it (255). */
+/**
+ * `muster node`: builds a ring node from its corosync.conf and options, and runs it; a booth.conf goes to `booth.ts`. Exit codes: 0
+ * stopped by a signal or the control socket, 1 halted, 4 misuse, 255 killed by another member.
+ */
 export async function run(given: Partial<NodeOptions>): Promise<number> {
   const options = withDefaults(given)
   if ('wrong' in options) return fail(options.wrong, misuse)
@@ -72,7 +75,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (watchdog && 'wrong' in watchdog) return fail(watchdog.wrong, misuse)
   const members = listedMembers(conf)
   const folder = options.state ?? path.join('.muster', `node-${self}`)
-  // A node that has run before continues with its stored CIB, whatever the file asks for.
+  // A node that has run before continues with its stored CIB, whatever the file contains.
   const stored = existsSync(path.join(folder, `kept_${self}`))
   const isListed = (id: number) => beyond?.satellites.has(id) === true
   const cib =
@@ -145,7 +148,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     logStalls(conf.totem.token, log)
     const reload = () => void live.reload()
     process.on('SIGHUP', reload)
-    // Only where another process of Node started this one for itself.
+    // A node that a Node.js process forked stops when that parent disconnects.
     if (process.connected) process.on('disconnect', live.stop)
     const code = await untilEnded(live, log)
     process.off('disconnect', live.stop)
@@ -161,7 +164,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   }
 }
 
-/** An interface without carrier shows no address, and a node may boot with its cable out. */
+/** Finds the local node by host name. A node may boot with its cable unplugged, and then its address is not listed. */
 function namedAsHost({ nodes }: CorosyncConf): number | undefined {
   const short = (name = '') => name.toLowerCase().split('.')[0]
   const named = nodes.filter(node => short(node.name) === short(hostname()))
@@ -186,7 +189,7 @@ function viewGroup(
   return { wrong: `--view-nodes: expected nodeids from ${conf.file} such as 1,2, found ${viewNodes}` }
 }
 
-/** What is asked of nodes at the start is asked of those that a reload brings, too. */
+/** Applies the startup check against unintended plaintext to the nodes of a reloaded configuration. */
 function objecting(first: CorosyncConf): Running['objection'] {
   return ({ file }, addresses) => {
     const open = [...addresses.values()].find(address => !isLoopback(address))
@@ -194,7 +197,7 @@ function objecting(first: CorosyncConf): Running['objection'] {
   }
 }
 
-/** A file for knet is taken as corosync takes it. */
+/** Whether the file chooses neither encryption nor plaintext. For knet, corosync's default applies instead. */
 function isUndecided(conf: CorosyncConf): boolean {
   return !conf.totem.encrypted && !conf.totem.plain && !spokenKnet(conf)
 }

@@ -1,39 +1,39 @@
 export interface NodeOptions {
   readonly config: string
-  /** Without it: the node of the nodelist whose address this machine has. */
+  /** The default is the node of the nodelist that has this machine's address, or else its host name. */
   readonly id?: number
   readonly state?: string
   readonly trace?: string
   /** Bytes. */
   readonly traceLimit?: number
   readonly traceSecrets?: boolean
-  /** Files of keys, the first to seal with; without it that of the configuration, if that encrypts. */
+  /** Key files, of which the first encrypts outgoing traffic. The default is the configured key, if encryption is enabled. */
   readonly authkey?: readonly string[]
-  /** The control socket, when it is not to be in the state folder. */
+  /** The path of the control socket; the default is in the state folder. */
   readonly control?: string
   readonly seed?: number
-  /** Whether votequorum keeps to its manual, or does as corosync 3.1 does where that differs. */
+  /** Whether votequorum follows votequorum(5) or corosync 3.1 where they differ. */
   readonly promises?: 'manual' | 'corosync31'
   /** `[ADDRESS:]PORT` */
   readonly metrics?: string
   readonly watchdog?: string
   readonly corosyncIpc?: boolean
-  /** The group with views that the node takes part in. */
+  /** The group with views that the node joins. */
   readonly views?: string
-  /** Node ids, separated by commas: who takes part in it, when not all nodes do. */
+  /** The node ids of that group, separated by commas; the default is all nodes. */
   readonly viewNodes?: string
-  /** Of a corosync.conf: the CIB whose resources to run. Of a booth.conf: what tells the CIB; see `node-booth.ts`. */
+  /** For a corosync.conf, the CIB to run. For a booth.conf, the command or node's state folder that receives ticket changes. */
   readonly cib?: string
-  /** Of a booth.conf: whether never to have two owners. */
+  /** For a booth.conf: registry mode, in which a ticket never has two owners. */
   readonly registry?: boolean
-  /** Of a booth.conf: the member is a resource of its site's cluster. */
+  /** For a booth.conf: the member is a resource of its site's cluster. */
   readonly floating?: boolean
-  /** Of a booth.conf: the folder of its certificates. */
+  /** For a booth.conf: the folder with the member's certificates. */
   readonly tls?: string
   readonly tlsPort?: number
-  /** Of a booth.conf: the file that says what is replicated between sites. */
+  /** For a booth.conf: the file with the settings for replication between sites. */
   readonly replication?: string
-  /** The file that says which satellites there are. */
+  /** The file that lists the satellites. */
   readonly satellites?: string
   readonly json?: boolean
 }

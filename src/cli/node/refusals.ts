@@ -5,10 +5,10 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { ConfSource, Loaded } from '../../runtime/control/reload.ts'
 import type { Nodes } from '../../runtime/node/peers.ts'
 
-/** What corosync refuses, while a node of Muster starts with a warning. */
+/** Link errors that corosync refuses, but with which a Muster node starts after a warning. */
 const miswirings = ['CF023', 'CF024']
 
-/** A finding that comes with a change of nodes or links. The corosync nodes of the ring would stay behind. */
+/** Finds a new link error caused by a change of nodes or links. The ring's corosync nodes would refuse that reload. */
 export function refusedWiring(
   before: ConfSource,
   conf: CorosyncConf,
@@ -20,7 +20,7 @@ export function refusedWiring(
   return diagnostics.find(one => miswirings.includes(one.code) && !known.includes(one.message))
 }
 
-/** Why a running node cannot go from one configuration to the other. */
+/** Returns the reason why a running node cannot change from one configuration to the other, if there is one. */
 export function refusedChange(
   before: Loaded<Nodes>,
   now: Loaded<Nodes>,
@@ -45,7 +45,7 @@ function changedTransport(before: CorosyncConf, conf: CorosyncConf): string | un
   return `${place}: a reload cannot change the knet_transport of link ${changed.link}; ${inTwoSteps('the link')}`
 }
 
-/** Neither another spelling of an address nor a name that now resolves differently is a move. */
+/** Refuses a changed address. A new spelling of the same address, or a name that now resolves differently, is no change. */
 function movedNode(before: Loaded<Nodes>, now: Loaded<Nodes>): string | undefined {
   const { conf } = now.source
   for (const [i, { id }] of conf.nodes.entries())
@@ -64,7 +64,7 @@ interface Address {
   readonly resolved: string | undefined
 }
 
-/** By link. */
+/** Returns a node's address on each link. */
 function addressesOf({ source: { conf }, nodes, wire }: Loaded<Nodes>, id: NodeId): ReadonlyMap<number, Address> {
   const links = wire.knet && conf.knet ? conf.knet.links : [{ link: 0, addresses: conf.nodes }]
   return new Map(
@@ -76,7 +76,7 @@ function addressesOf({ source: { conf }, nodes, wire }: Loaded<Nodes>, id: NodeI
   )
 }
 
-/** The CIB has to follow the ring, and a delisted node is spoken with until it has stopped. */
+/** With resources, the CIB must follow changes of the nodelist, and a removed node keeps its address until it has stopped. */
 function againstResources(before: Nodes, { source: { conf }, nodes }: Loaded<Nodes>): string | undefined {
   const added = conf.nodes.findIndex(({ id }) => !before.listing.ids.has(id))
   const place = (node: number): string => placeOf(conf, `nodelist.node.${node}.nodeid`)

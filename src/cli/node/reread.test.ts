@@ -32,7 +32,7 @@ async function reread(before: string, after: string, running: Partial<Running> =
   return { ...read, later: logged.flatMap(line => line.split('after a restart: ').slice(1)) }
 }
 
-test('nodes come and go by their ids, and the token timeout follows their number', async () => {
+test('a reload adds and removes nodes by id, and the token timeout follows their number', async () => {
   expect(await reread(udpu(1, 2), udpu(4, 1, 3))).toMatchObject({
     nodes: { listing: { ids: { items: [1, 3, 4] } } },
     totem: { token: 3650 },
@@ -56,12 +56,12 @@ test('with a watchdog, a reload cannot give quorum to a minority', async () => {
     })
 })
 
-test('links come and go, link 0 too', async () => {
+test('a reload adds and removes links, including link 0', async () => {
   expect(await reread(knet(0), knet(0, 1))).toMatchObject({ wire: { knet: { links: [{}, { link: 1 }] } }, later: [] })
   expect(await reread(knet(0, 1), knet(1))).toMatchObject({ wire: { knet: { links: [{ link: 1 }] } }, later: [] })
 })
 
-test('a link keeps its port until a restart, which a text in memory cannot wait for', async () => {
+test('a new port needs a restart, and is refused in a reload from memory', async () => {
   const moved = withInterface('mcastport: 6000')
   expect(await reread(knet(0, 1), moved)).toMatchObject({
     wire: { knet: { links: [{ port: 5405 }, { port: 5406 }] } },

@@ -19,14 +19,14 @@ import { wireOf } from './wire.ts'
 export interface Running {
   readonly first: Loaded<Nodes>
   readonly self: NodeId
-  /** `--authkey` */
+  /** The value of `--authkey`. */
   readonly authkey?: readonly string[] | undefined
   readonly resources: boolean
-  /** Its lease was computed from Totem's timers, so they stay. */
+  /** The watchdog's lease was computed from Totem's timers, so a reload does not change them. */
   readonly watchdog: boolean
-  /** It was started with satellites; `file` is that of `--satellites`. */
+  /** Set if the node was started with satellites; `file` is the value of `--satellites`. */
   readonly satellites?: { readonly file: string | undefined }
-  /** Why it would not have started with these nodes. */
+  /** Returns the reason why the node would have refused to start with these nodes. */
   readonly objection: (conf: CorosyncConf, addresses: Nodes['addresses']) => string | undefined
   readonly log: Log
 }
@@ -43,7 +43,7 @@ export function listedMembers(conf: CorosyncConf): Nodes['members'] {
   return membersOf(conf).map(one => (conf.dynamic ? { ...one, unseen: true } : one))
 }
 
-/** The corosync.conf of a running node. Nodes and links come and go, and keep their addresses meanwhile. */
+/** The reloadable corosync.conf of a running node. A reload may add and remove nodes and links, but not change addresses. */
 export function rereading(running: Running): Configuration<Nodes> {
   return { first: running.first, reread: (inForce, text) => reread(running, inForce, text) }
 }
@@ -78,7 +78,7 @@ async function reread(running: Running, inForce: Loaded<Nodes>, given: string | 
   return { ...read, nodes, ...(running.watchdog && { totem: first.totem }) }
 }
 
-/** A link keeps the port that it is bound to. Throws where a link that is new or in use has a name without an address. */
+/** Resolves the links again; a bound link keeps its port. Throws if a name on a new or active link does not resolve. */
 async function rewired({ authkey, log }: Running, inForce: Loaded<Nodes>, conf: CorosyncConf): Promise<Wire> {
   const bound = (link: number) => inForce.wire.knet?.links.find(one => one.link === link)
   const unused = inForce.source.conf.knet?.links.filter(({ link }) => !bound(link)).map(one => one.link) ?? []
@@ -87,7 +87,7 @@ async function rewired({ authkey, log }: Running, inForce: Loaded<Nodes>, conf: 
   return { keyfiles, knet: knet && { ...knet, links } }
 }
 
-/** Over udpu only new names are looked up: a reload must work while the name server does not. */
+/** With udpu only new names are resolved, so that a reload works while the name server is down. */
 async function addressesOf(inForce: Loaded<Nodes>, conf: CorosyncConf, wire?: Wire): Promise<Nodes['addresses']> {
   const overKnet = wire?.knet?.links[0]?.addresses
   if (overKnet) return overKnet
@@ -99,14 +99,14 @@ async function addressesOf(inForce: Loaded<Nodes>, conf: CorosyncConf, wire?: Wi
   return resolveAddresses(known, inForce.wire.knet?.family)
 }
 
-/** votequorum(5): these change at run time; `timeout` and `sync_timeout` are the device's. */
+/** The options of votequorum(5) that can change at run time. `timeout` and `sync_timeout` belong to the quorum device. */
 const quorumOptions = 'votes quorum_votes expected_votes two_node model timeout sync_timeout config_version dynamic'
 const totemOptions =
   'token token_retransmit hold join consensus merge fail_recv_const seqno_unchanged_const window_size max_messages ' +
   'miss_count_const cancel_token_hold_on_retransmit'
 const knetOptions = 'crypto_cipher crypto_hash keyfile mcastport'
 
-/** The options that differ from those of the start, and need a restart. `wire` is given over knet. */
+/** Lists the options that changed since startup and need a restart. `wire` is given only for knet. */
 function waiting(
   { first, resources, watchdog, satellites }: Running,
   now: CorosyncConf,

@@ -7,7 +7,7 @@ import {
   satellitesIn,
 } from '../../runtime/satellites/satellites-file.ts'
 
-/** The satellites of a ring node: those of `--satellites`, else those of its corosync.conf. */
+/** Reads the satellites of a ring node from `--satellites`, or else from its corosync.conf. */
 export function satellitesOf(conf: CorosyncConf, file: string | undefined): SatellitesFile | Mistakes {
   if (file === undefined) return satellitesIn(conf)
   if (conf.satellites) return { wrong: [`${conf.file} has a satellites section: remove it, or omit --satellites`] }

@@ -3,7 +3,7 @@ import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TlsSettings } from '../../runtime/ring/tls/links.ts'
 import type { NodeOptions } from './options.ts'
 
-/** What `--tls` asks for, or why that is impossible. */
+/** Returns the settings for `--tls`, or an error message. */
 export function tlsOf(conf: BoothConf, options: NodeOptions): TlsSettings | string | undefined {
   const { tls, tlsPort, registry } = options
   if (tls === undefined) return tlsPort === undefined ? undefined : '--tls-port requires --tls'

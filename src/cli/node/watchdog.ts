@@ -3,7 +3,7 @@ import { type WatchdogDevice, watchdogDevice } from '../../runtime/resources/wat
 import { minorityOption } from '../../runtime/resources/watchdog/service.ts'
 import type { NodeOptions } from './options.ts'
 
-/** Why a node with a watchdog must neither start with this file nor reload it. */
+/** Returns the reason why a node with a watchdog must neither start with this file nor reload it, if there is one. */
 export function unsafeForWatchdog(conf: CorosyncConf): string | undefined {
   const option = minorityOption(conf)
   return (

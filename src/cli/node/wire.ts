@@ -5,7 +5,7 @@ import { readKeyFile } from '../../os/trust.ts'
 import type { Wire } from '../../runtime/control/reload.ts'
 import { type Log, resolveKnet, spokenKnet } from '../../runtime/ring/knet/settings.ts'
 
-/** How a node of this file speaks, and with which keys: those of `--authkey`, else `keyfile`, else `key`, else the usual file. */
+/** Resolves the transport and its keys. Their precedence is `--authkey`, `keyfile`, `key`, and the default key file. */
 export async function wireOf(
   conf: CorosyncConf,
   authkey: readonly string[] | undefined,
@@ -18,9 +18,9 @@ export async function wireOf(
   const key = written !== undefined && Buffer.byteLength(written) + 1 >= MIN_KEY ? written : undefined
   if (key !== written)
     log('key', `${conf.file}: totem.key is shorter than ${MIN_KEY} bytes; ${keyfile} is read instead`)
-  // A file that holds the key is a key file.
+  // A corosync.conf that contains the key must pass the permission checks of a key file.
   if (key !== undefined) readKeyFile(conf.file)
-  // Beside `key` the file is only for peers that speak udpu.
+  // If `key` is set, the key file is needed only for udpu peers.
   const files = authkey ?? (key === undefined || existsSync(keyfile) ? [keyfile] : [])
   return { keyfiles: encrypted ? files : undefined, knet: knet && (await resolveKnet({ ...knet, key }, log, optional)) }
 }

@@ -25,7 +25,7 @@ export interface PolicyOptions extends Source, Request {
 
 const codes = { done: 0, invalid: 1, misuse: 4 }
 
-/** These need a decision and no more; the modules of the simulation are loaded only for the other options. */
+/** These options need only the scheduler's decision. The simulation modules are loaded only for the other options. */
 const plain: ReadonlySet<string> = new Set<keyof PolicyOptions>([
   'xmlFile',
   'xmlPipe',
@@ -40,7 +40,7 @@ const plain: ReadonlySet<string> = new Set<keyof PolicyOptions>([
   'json',
 ])
 
-/** Prints what a cluster with this CIB would do; 1 when the transition cannot end, 4 when the CIB or an option is wrong. */
+/** Prints the transition for a CIB. Exit codes: 0 done, 1 the transition cannot complete, 4 an invalid CIB or option. */
 export async function run(given: string | undefined, options: PolicyOptions): Promise<number> {
   try {
     const { name, root, findings } = await cibFrom(given, options)
@@ -79,7 +79,7 @@ function judged({ outcome }: Simulation): number {
   return codes.invalid
 }
 
-/** `report` takes the place of the short summary. */
+/** Saves the requested graphs and prints the decision. `report` replaces the short summary. */
 async function answer(decision: Decision, options: PolicyOptions, report?: () => string): Promise<void> {
   await save(options.saveGraph, async () => (await import('../../policy/graph/graph-text.ts')).graphText(decision))
   await save(options.saveDotfile, () => dotText(decision))
@@ -107,7 +107,7 @@ async function save(file: string | undefined, make: () => string | Promise<strin
   if (file === undefined) return
   const text = await make()
   try {
-    // Saved CIBs and graphs are input for other programs, and keep their passwords.
+    // Saved CIBs and graphs keep their passwords for other programs, so a file with secrets is readable only by its owner.
     writeFileSync(file, text, { mode: masked(text) === text ? 0o666 : 0o600 })
   } catch (error) {
     throw new WrongRequest(`${file} cannot be written: ${(error as Error).message}`)

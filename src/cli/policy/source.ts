@@ -6,7 +6,7 @@ import { forConform } from '../../formats/input/detect.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type OpenedCib, openCib } from '../shared/load-cib.ts'
 
-/** Where the CIB comes from, under the names of crm_simulate's options. */
+/** The options that select the CIB, named as in crm_simulate. */
 export interface Source {
   readonly xmlFile?: string
   readonly xmlPipe?: boolean
@@ -43,7 +43,7 @@ async function ofNode(state: string | undefined): Promise<Named> {
   return { name: 'the running cluster', root: await runningCib(state), findings: '' }
 }
 
-/** Pacemaker's own client knows how to reach its cluster, and honours CIB_file and CIB_shadow. */
+/** Runs cibadmin, which can reach a Pacemaker cluster and honours CIB_file and CIB_shadow. */
 async function ofPacemaker(): Promise<Named> {
   const { spawnSync } = await import('node:child_process')
   const { print } = await import('../../specs/problems.ts')

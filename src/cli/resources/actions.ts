@@ -22,7 +22,7 @@ export function replacing(cib: string, inFile: (line: string) => string): Change
       const given = parsed(cib)
       if ('error' in given) throw new Refusal(given.error)
       const kept = keepingStandby(live, given)
-      // Only the file's own text has the lines that the operator knows.
+      // Line numbers are meaningful to the operator only if the file is sent unchanged.
       const [text, reword] = kept === given ? [cib, inFile] : [printVerbatim(kept), undefined]
       return cibChange({ do: 'cib-replace', cib: text }, reword, 'checked').propose(node, live)
     },
@@ -68,7 +68,7 @@ export function restart(resource: string, on: string | undefined, timeout: numbe
     make: async node => {
       for (const signal of signals) process.once(signal, interrupted)
       try {
-        // After the timeout, the node still has to enable it again.
+        // After the timeout, the node still needs time to enable the resource again.
         return await adding(ifLost, node, request, timeout + 4 * patienceMs)
       } finally {
         for (const signal of signals) process.off(signal, interrupted)
@@ -80,7 +80,7 @@ export function restart(resource: string, on: string | undefined, timeout: numbe
 }
 
 const signals = ['SIGINT', 'SIGTERM'] as const
-/** Longer than the node waits for all devices. */
+/** This exceeds the time that the node waits for all fence devices. */
 const fencingMs = 330_000
 
 export function fence(name: string, action: 'reboot' | 'off'): Change {
@@ -113,7 +113,7 @@ export function confirmFenced(name: string): Change {
   }
 }
 
-/** Until the node leaves the cluster. */
+/** Sets transient attributes, which last until the node leaves the cluster. */
 export function transient(name: string, values: Readonly<Record<string, string | null>>): Change {
   return {
     make: async node => {
@@ -127,7 +127,7 @@ export function transient(name: string, values: Readonly<Record<string, string |
   }
 }
 
-/** With advice for the case that the node goes away before it has answered. */
+/** Sends a request, and adds advice to the error if the node disconnects before it answers. */
 async function adding(advice: string, node: Ask, request: Question, timeoutMs: number): Promise<Made> {
   try {
     return await node<Made>(request, timeoutMs)

@@ -35,7 +35,7 @@ async function start(cib: string) {
   }
 }
 
-test('a misspelt section is refused on every way in, and nothing stops', async () => {
+test('a misspelt section is refused by every command, and no resource stops', async () => {
   const { node, typed, exported, tool, saved } = await start(cibOf())
   const [before, file] = [await exported(), saved(misspelt)]
   const why = '3:9: <resource> cannot be in <configuration>; did you mean resources?'
@@ -48,7 +48,7 @@ test('a misspelt section is refused on every way in, and nothing stops', async (
   expect([await exported(), node.calls]).toEqual([before, []])
 })
 
-test('cibadmin exits with 78 for whatever violates the schema', async () => {
+test('cibadmin exits with 78 for any violation of the schema', async () => {
   const { exported, tool } = await start(cibOf('<rsc_location id="here" rsc="web" node="alpha" score="1"/>'))
   const before = await exported()
   const patch = `<diff format="2"><change operation="create" path="/cib/configuration/constraints">${badScore}</change></diff>`

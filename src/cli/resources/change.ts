@@ -20,20 +20,20 @@ export interface ChangeOptions {
   readonly json?: boolean
 }
 
-/** One thing that an operator does to a cluster. */
+/** One operator command that changes a cluster. */
 export interface Change {
   readonly make: (node: Ask) => Promise<Made>
-  /** For `--dry-run`. It fails where `make` would be refused. */
+  /** Describes the change for `--dry-run`. It fails where `make` would be refused. */
   readonly propose: (node: Ask, live: Element) => Promise<Proposal>
-  /** For `--wait`: what the operator asked for and the idle cluster does not do. */
+  /** For `--wait`: lists the goals of the command that the idle cluster has not reached. */
   readonly unmet?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
-  /** For `--wait`: what the operator may not have expected. */
+  /** For `--wait`: lists side effects that the operator may not have expected. */
   readonly warnings?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
-  /** For `--wait`: what was done without changing a placement. */
+  /** For `--wait`: lists the actions that changed no placement, such as restarts. */
   readonly inPlace?: (before: ResourcesStatus, after: ResourcesStatus) => readonly PlacementChange[]
-  /** Fencing is its purpose. */
+  /** The command is meant to fence, so `--wait` does not report fencing as unexpected. */
   readonly fences?: true
-  /** What to know afterwards. */
+  /** A note that is printed after the change. */
   readonly hint?: string
 }
 
@@ -47,8 +47,8 @@ export interface Made {
 export class Misuse extends Error {}
 
 /**
- * A change that the node makes by editing the CIB. `reword` gets each line of its errors and warnings. Of a `checked` CIB, the
- * warnings that have a position were printed by `checkedCib`.
+ * A change that the node makes by editing the CIB. `reword` rewrites each line of the node's errors and warnings. With `checked`, warnings
+ * that have a position are skipped, since `checkedCib` has printed them.
  */
 export function cibChange(
   request: Question,
@@ -77,7 +77,7 @@ export function cibChange(
 const ifGone =
   'The change may be made, and this node fenced: on another node, see muster cib --history and muster resources --fence-history'
 
-/** The node was asked, and did not answer. */
+/** Whether the request was sent, but not answered. */
 export function wentAway(error: unknown): boolean {
   return error instanceof Unreachable && !error.message.includes(': connect ')
 }
@@ -87,7 +87,7 @@ export function positionedIn(file: string): (line: string) => string {
   return line => line.replace(/^\d+:\d+: /, position => `${file === '-' ? 'standard input' : file}:${position}`)
 }
 
-/** The position is in a text that the operator has not seen. */
+/** Removes a line and column that refer to a text which the operator has not seen. */
 function withoutPosition(line: string): string {
   return line.replace(/^\d+:\d+: /, '')
 }
@@ -170,7 +170,7 @@ async function outcome(node: Ask, change: Change, { before, fencedSince }: Start
       warnings: change.warnings?.(before, after) ?? [],
     }
   } catch (error) {
-    // The change is made, so this must not look like a refusal.
+    // The change has been made, so this error must not look like a refusal.
     if (!(error instanceof Refusal || error instanceof Unreachable)) throw error
     const lost = error instanceof Unreachable
     const fenced = lost ? [] : await fencedSince().catch(() => [])
@@ -191,7 +191,7 @@ function newFailures(before: ResourcesStatus, after: ResourcesStatus): readonly 
   return all(after).flatMap(one => (known.has(one.key) ? [] : one.text))
 }
 
-/** Runs a command, and turns what can go wrong into a message and an exit code. */
+/** Runs a command, and turns its expected errors into a message and an exit code. */
 export async function reporting(verb: string, command: () => Promise<number>): Promise<number> {
   try {
     return await command()
@@ -203,10 +203,10 @@ export async function reporting(verb: string, command: () => Promise<number>): P
   }
 }
 
-/** `--dry-run` for `dryRun`. */
+/** Converts an option's key to its flag: `dryRun` becomes `--dry-run`. */
 export const flagOf = (key: string): string => `--${key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
 
-/** The one action among the options. `takes` has, by action, the options that it may be combined with; `none` is for no action. */
+/** Returns the single action among the options, or `none`. `takes` lists the options that each action accepts. */
 export function actionIn<Action extends string>(
   options: object,
   takes: Readonly<Record<Action | 'none', readonly string[]>>,
@@ -224,5 +224,5 @@ export function actionIn<Action extends string>(
   return action
 }
 
-/** What every change may be combined with. */
+/** The options that every change accepts. */
 export const changing: readonly string[] = ['dryRun', 'wait', 'timeout']

@@ -126,7 +126,7 @@ function epochOf({ attributes: { epoch = '' } }: Element, file: string): number 
   )
 }
 
-/** The node ignores the status, which is most of an export. The text before it keeps its lines and columns. */
+/** Removes the status, which the node ignores and which is most of an export. The remaining text keeps its positions. */
 function withoutStatus(text: string, { children }: Element): string {
   const last = children.at(-1)
   if (last?.name !== 'status') return text

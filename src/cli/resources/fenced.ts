@@ -1,7 +1,7 @@
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { Ask } from '../shared/live.ts'
 
-/** Resolves with a function that names the nodes which have been fenced since. The status does not show one that is back. */
+/** Returns a function that lists the nodes fenced since this call. The status would miss a node that has rejoined. */
 export async function watchFencing(node: Ask): Promise<() => Promise<readonly string[]>> {
   const fencings = async () =>
     (await node<{ readonly events: readonly FencingEvent[] }>({ do: 'fence-history' })).events.filter(

@@ -2,13 +2,13 @@ import { shellWord } from '../../core/shell.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../runtime/resources/status.ts'
 import type { Change } from './change.ts'
 
-// What `--wait` expects of the idle cluster after each command.
+// The goals that `--wait` checks in the idle cluster after each command.
 
 type Goal = NonNullable<Change['unmet']>
 
 export interface Target {
   readonly resource: string
-  /** By name. An id is resolved before. */
+  /** A node name; ids have been resolved already. */
   readonly node?: string | undefined
   readonly promoted?: boolean | undefined
 }
@@ -29,7 +29,7 @@ function stateText(one: ResourceStatus, promoted?: boolean): string {
   return `${one.name} is ${is}${one.unmanaged ? ', and unmanaged' : ` (muster policy --why ${shellWord(one.name)})`}`
 }
 
-/** `holds` gets where a primitive is, and where it was. Disabled ones are not expected anywhere. */
+/** `holds` receives the current and the previous nodes of each primitive. Disabled primitives are exempt. */
 function placed(
   { resource, promoted }: Target,
   holds: (now: readonly string[], was: readonly string[]) => boolean,
@@ -64,7 +64,7 @@ export function vacated(node: string): Goal {
     resources.flatMap(one => (one.on.includes(node) ? `${one.name} is still active on ${node}` : []))
 }
 
-/** A ban or standby has had its effect even so, but hardly the one that the operator had in mind. */
+/** Warns of enabled resources that no longer run anywhere, which a ban or standby is rarely meant to cause. */
 export function stranded(before: ResourcesStatus, after: ResourcesStatus): readonly string[] {
   const active = new Set(before.resources.flatMap(one => (one.on.length > 0 ? one.name : [])))
   return after.resources.flatMap(({ name, on, disabled }) =>
@@ -74,7 +74,7 @@ export function stranded(before: ResourcesStatus, after: ResourcesStatus): reado
   )
 }
 
-/** The instances that are back where they were. */
+/** Lists the instances that run on the same node as before the restart. */
 export function restarted({ resource, node }: Target): NonNullable<Change['inPlace']> {
   return (before, after) =>
     membersIn(after, resource).flatMap(({ name, on }) => {

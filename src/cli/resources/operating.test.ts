@@ -27,7 +27,7 @@ function saved(text: string | Buffer): string {
 const patchOf = (change: string, version = '') => saved(`<diff format="2">${version}\n${change}\n</diff>`)
 const creating = (xml: string) => `<change operation="create" path="/cib/configuration/resources">\n${xml}</change>`
 
-/** The command fails with this, with and without `--dry-run`, and the CIB stays as it was. */
+/** Expects the command to fail with this message, with and without `--dry-run`, and to leave the CIB unchanged. */
 async function refused(line: string, why: string, status = 1): Promise<void> {
   const before = await exported()
   for (const command of [line, `${line} --dry-run`])
@@ -107,7 +107,7 @@ describe('a change is refused, and changes nothing', () => {
     await refused('resources --attribute alpha rack=\x01', 'the value of rack has a control character', 4)
   })
 
-  test('by muster cib if it newly names an agent that is not installed; other ways warn', async () => {
+  test('by muster cib if it adds an agent that is not installed; other commands warn', async () => {
     for (const [agent, file] of [
       ['class="ocf" provider="heartbeat" type="ngnix"', 'resource.d/heartbeat/ngnix'],
       ['class="lsb" type="ngnix"', 'ngnix'],
@@ -189,7 +189,7 @@ test('--wait exits 3 if the change is made and fails, or takes too long', async 
   await expect(waiting).rejects.toThrow('timed out after 0.001 s: waiting for web start on alpha')
 })
 
-test('--wait and check --live say what runs nowhere', async () => {
+test('--wait and check --live report resources that run nowhere', async () => {
   const stranded = { status: 0, stderr: 'warning: web now runs nowhere (muster policy --why web)\n' }
   expect(await typed('resources --ban web --wait')).toMatchObject(stranded)
   expect((await typed('check --live')).stdout).toMatch(/^The cluster now.*\n {2}\* Stopped, although enabled: web\n/)
@@ -243,7 +243,7 @@ describe('a restart', () => {
     expect(await configuration()).toBe(before)
   })
 
-  test('and before its node shuts down', async () => {
+  test('enables the resource again before its node shuts down', async () => {
     const before = await configuration()
     slowStop()
     const second = expect(restart(60_000)).rejects.toThrow('this node is shutting down. It is enabled again')

@@ -28,7 +28,7 @@ const wrong = [
 ] as const
 const config = 'conformance/examples/three-nodes.conf'
 
-describe('a CIB that is none is refused with place and cause, before anything runs', () => {
+describe('an invalid CIB is refused with position and cause, before anything runs', () => {
   test.each(wrong)('%s', async (name, why) => {
     const state = path.join(folder, 'state')
     const commands = [
@@ -44,7 +44,7 @@ describe('a CIB that is none is refused with place and cause, before anything ru
   })
 })
 
-/** What `muster resources` does with a node that answers so, and what it asked. */
+/** Runs `muster resources` against a node that gives this answer, and returns the result and the requests. */
 async function asking(answer: Json, ...args: readonly string[]) {
   const state = path.join(folder, 'node')
   mkdirSync(state, { recursive: true })
@@ -70,7 +70,7 @@ describe('muster resources', () => {
     notes: [],
     waitsFor: [],
   }
-  test('ends with 0 with quorum, and 2 without', async () => {
+  test('exits with 0 with quorum, and 2 without', async () => {
     expect(await asking(status)).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/^Ring 1\.5: partition with quorum/),
@@ -85,13 +85,13 @@ describe('muster resources', () => {
   ])('%j is asked of the node', async (args, request) => {
     expect(await asking({ done: true }, ...args)).toMatchObject({ status: 0, stdout: 'done\n', asked: [request] })
   })
-  test('ends with 1 when it is refused, and 4 when nobody answers', async () => {
+  test('exits with 1 when it is refused, and 4 when no node answers', async () => {
     const refused = await asking({ error: 'there is no node delta' }, '--standby', 'delta')
     expect(refused).toMatchObject({ status: 1, stderr: 'muster resources: there is no node delta\n' })
     const nobody = await muster('resources', '--state', path.join(folder, 'nowhere'))
     expect(nobody).toMatchObject({ status: 4, stderr: expect.stringMatching(/nowhere: connect ENOENT/) })
   })
-  test('does one thing at a time', async () => {
+  test('accepts only one action', async () => {
     const both = await asking(status, '--standby', 'beta', '--online', 'alpha')
     expect(both).toMatchObject({ status: 4, asked: [], stderr: 'muster resources: give only one action\n' })
     expect(await asking(status, '--watch', '--cleanup', 'web')).toMatchObject({ status: 4, asked: [] })

@@ -30,7 +30,7 @@ import { banned, moved, started, stopped, stranded } from './goals.ts'
 
 const placing = [...changing, 'node', 'promoted']
 
-/** By action, the options that go with it. */
+/** The options that each action accepts. */
 const takes = {
   none: ['wait', 'timeout'],
   watch: [],
@@ -57,7 +57,7 @@ const takes = {
 type Action = keyof typeof takes
 type ChangeAction = Exclude<Action, 'none' | 'watch' | 'fenceHistory'>
 
-/** An action has its argument, or `true`. */
+/** The value of an action's option is its argument, or `true` if it has none. */
 export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
   readonly state: string
   readonly node?: string
@@ -71,8 +71,8 @@ export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record
 const withValues: readonly Action[] = ['set', 'meta', 'attribute', 'property']
 
 /**
- * Prints what runs where (0 with quorum, 2 without), or changes it (0 done, 1 refused, 3 made but not achieved with `--wait`);
- * 4 when nobody answers.
+ * `muster resources`: prints the status (0 with quorum, 2 without), or makes a change (0 done, 1 refused, 3 made, but `--wait` found its
+ * goal unmet). Exits with 4 on misuse, or if no node answers.
  */
 export function run(options: ResourcesOptions, pairs: readonly string[] = []): Promise<number> {
   return reporting('resources', async () => {
@@ -85,13 +85,13 @@ export function run(options: ResourcesOptions, pairs: readonly string[] = []): P
     if (action === 'watch') return follow(node, options)
     if (action === 'fenceHistory') return showFencing(node, options)
     if (action === 'none') return show(node, options)
-    // A restart waits anyway, and may end on another node.
+    // A restart always waits, and the resource may come back on another node.
     const asked = await withNodeNames(node, action === 'restart' ? { ...options, wait: true } : options)
     return carryOut(node, await changeOf(action, asked, pairs), asked)
   })
 }
 
-/** The status has names, so `--wait` needs them instead of ids. */
+/** Resolves a node id to its name, because `--wait` compares it with the names in the status. */
 async function withNodeNames(node: Ask, options: ResourcesOptions): Promise<ResourcesOptions> {
   const key = options.standby === undefined ? 'node' : 'standby'
   const given = String(options[key])
@@ -173,7 +173,7 @@ function valuesOf(action: Action, pairs: readonly string[]): Record<string, stri
   )
 }
 
-/** `stonith-enabeld=false` would be stored, and do nothing. */
+/** Refuses a typo such as `stonith-enabeld=false`, which would be stored and have no effect. */
 async function refuseTypos(values: Record<string, string | null>, resource: string | undefined): Promise<void> {
   const { ignoredAmong, ignoredText } = await import('../../advise/cib/ignored.ts')
   const found = ignoredAmong(values, resource).map(ignoredText)
@@ -214,7 +214,7 @@ async function showFencing(node: Ask, { json }: ResourcesOptions): Promise<numbe
   return codes.done
 }
 
-/** On a terminal the page is redrawn at each change; else each change is a line. */
+/** On a terminal, each change redraws the page. Otherwise each change prints a line. */
 async function follow(node: Ask, { json }: ResourcesOptions): Promise<number> {
   const page = process.stdout.isTTY === true && !json
   for (let last = ''; ; await sleep(500)) {

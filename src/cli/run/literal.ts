@@ -2,10 +2,10 @@ import { type Field, isPlain, type Shape } from '../../core/shape.ts'
 import { parseExpr } from '../../lang/parse.ts'
 import type { Expr } from '../../lang/tree.ts'
 
-/** The parser is for what people type, and holds the node up meanwhile; programs write JSON. */
+/** The parser blocks the node while it runs, so literals are limited in length. Programs should send JSON. */
 const longest = 4096
 
-/** A value as a spec writes it, such as `Put(key: "a", ttl: 3s)`, in the form that `fromPlain` takes and checks. */
+/** Parses a literal of the spec language, such as `Put(key: "a", ttl: 3s)`, into the form that `fromPlain` validates. */
 export function readLiteral(shape: Shape, text: string): unknown {
   if (text.length > longest) throw new RangeError(`more than ${longest} characters have to be written as JSON`)
   const { expr, diagnostics } = parseExpr(text)

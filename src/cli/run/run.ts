@@ -35,7 +35,7 @@ export interface Options {
 /** Milliseconds. */
 const grace = 2000
 
-/** Exit 0 when the node was stopped or nothing was found, 1 when it halted or something was, 2 when runs ended early. */
+/** Exit codes: 0 the node was stopped or no violation was found, 1 it halted or one was found, 2 runs ended early, 4 misuse. */
 export async function run(name: string, options: Options): Promise<number> {
   try {
     const own = options.app === undefined ? {} : await importApp(options.app)
@@ -86,7 +86,7 @@ async function real(model: Model, id: number, own: AppModule, options: Options):
   })
   const stop = () => void node.stop()
   if (options.duration !== undefined) node.after(options.duration, stop)
-  // A node goes on when its input ends or fails: a service has none.
+  // The node continues if standard input ends or fails, since a service has no input.
   if (!inBackground()) obey(node, heard, log).catch(() => {})
   const halted = (why: unknown) => {
     log('halted', `halted: ${placedMessageOf(why)}`)
@@ -94,7 +94,7 @@ async function real(model: Model, id: number, own: AppModule, options: Options):
   }
   const code = await untilEnded({ stop, ended: node.ended.then(() => 'stopped' as const, halted) }, log)
   process.stdin.destroy()
-  // What the app left open must not keep a process without a node alive.
+  // Handles that the app left open must not keep the process alive after the node has ended.
   if (own.app) setTimeout(() => process.exit(code), grace).unref()
   return code
 }
@@ -117,7 +117,7 @@ async function obey(node: RunningNode, heard: Shapes, log: Log): Promise<void> {
     } catch (error) {
       log('refused', `stdin:${number}: ${messageOf(error)}`)
     }
-    // Messages and timers have their turn, however many lines wait.
+    // Yield to messages and timers, however many lines are waiting.
     await setImmediate()
   }
 }

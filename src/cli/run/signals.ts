@@ -6,7 +6,7 @@ import type { Named } from '../../core/machine.ts'
 import { fromPlain } from '../../core/plain.ts'
 import { readLiteral } from './literal.ts'
 
-/** A signal as an operator writes it: `Put(n: 1)`, `Put {"n":1}`, `{"kind":"Put","n":1}`, or the name alone. */
+/** Parses a signal in one of the forms `Put(n: 1)`, `Put {"n":1}`, `{"kind":"Put","n":1}`, or its name alone. */
 export function readSignal(heard: Shapes, line: string): Named {
   if (line.length > largestMessage) throw new RangeError(`a signal has at most ${largestMessage} characters`)
   const [kind = ''] = /^\w*/.exec(line.trim()) ?? []
@@ -16,7 +16,7 @@ export function readSignal(heard: Shapes, line: string): Named {
   return fromPlain(shape, json || readLiteral(shape, line), shape.name) as Named
 }
 
-/** A job that was started with `&` must not read its terminal: the system would stop it at the next key. */
+/** Whether this is a background job, which must not read its terminal: SIGTTIN would stop it. */
 export function inBackground(): boolean {
   if (!process.stdin.isTTY) return false
   if (!existsSync('/proc/self/stat'))
@@ -27,7 +27,7 @@ export function inBackground(): boolean {
   return foreground !== group && foreground !== '-1'
 }
 
-/** Of a line that is too long for a signal, only enough is kept to tell that. */
+/** Splits the input into lines. An overlong line is truncated, but stays long enough for `readSignal` to refuse it. */
 export async function* linesOf(input: Readable): AsyncIterable<string> {
   let begun = ''
   for await (const chunk of input.setEncoding('utf8')) {

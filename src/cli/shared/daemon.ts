@@ -7,7 +7,7 @@ import { notifyReady } from './notify.ts'
 /** corosync too exits with 255 when it is killed. */
 const exitCodes = { stopped: 0, halted: 1, killed: 255 } as const
 
-/** What runs until it is stopped, or halts. */
+/** A process that runs until it is stopped, halts, or is killed. */
 export interface Daemon {
   readonly stop: () => void
   readonly ended: Promise<keyof typeof exitCodes>
@@ -15,7 +15,7 @@ export interface Daemon {
 
 export type Log = (event: string, text: string) => void
 
-/** To stderr: plain, under this name, or a JSON object a line. */
+/** Logs to stderr, as text prefixed with `name` or as one JSON object per line. */
 export function logger(self: NodeId, name: string, json: boolean): Log {
   return (event, text) => {
     const time = new Date().toISOString()
@@ -29,7 +29,7 @@ function onOneLine(text: string): string {
   return text.replace(/[^\P{Cc}\t]/gu, one => `\\x${one.charCodeAt(0).toString(16).padStart(2, '0')}`)
 }
 
-/** Until SIGTERM, SIGINT or `stop` over the control socket (0), until it halts (1), or until a member kills it (255). */
+/** Reports readiness, stops the daemon on SIGTERM or SIGINT, and returns its exit code once it has ended. */
 export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<number> {
   process.on('SIGTERM', stop)
   process.on('SIGINT', stop)
@@ -41,12 +41,12 @@ export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<num
   return exitCodes[how]
 }
 
-/** For a daemon that could not start. An untrusted key or folder is a configuration error, which no restart repairs. */
+/** The exit code of a daemon that could not start. An untrusted key or folder is a configuration error, which no restart repairs. */
 export function exitCodeOf(error: unknown): number {
   return error instanceof Untrusted ? 4 : 1
 }
 
-/** Like corosync: the one whose address is one of this machine's; with several, nobody can tell. */
+/** Like corosync, identifies the local node by this machine's addresses. Returns undefined unless exactly one node matches. */
 export function ownOf(addresses: Iterable<readonly [NodeId, string]>): NodeId | undefined {
   const interfaces = Object.values(networkInterfaces()).flatMap(all => all ?? [])
   const here = new Set(interfaces.map(one => canonicalAddress(one.address)))

@@ -2,7 +2,7 @@ import { dryRun, type Proposal } from '../../advise/cib/dry-run/dry-run.ts'
 import { dryRunText } from '../../advise/cib/dry-run/text.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 
-/** An operator is waiting. */
+/** The time limit of the search, which is short because an operator is waiting. */
 const searchMs = 20_000
 
 /** Prints what the cluster would do. `live` is its CIB with the status. */

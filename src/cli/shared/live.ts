@@ -7,13 +7,13 @@ import type { Request } from '../../runtime/protocol/request.ts'
 /** A request whose optional fields may be left out. */
 export type Question = Request extends infer R ? (R extends Request ? Pick<R, 'do'> & Partial<R> : never) : never
 
-/** Asks the node with this state folder. Rejects with a `Refusal`, or with `Unreachable`. */
+/** Sends a request to a node. Rejects with a `Refusal`, or with `Unreachable`. */
 export type Ask = <Answer>(request: Question, timeoutMs?: number) => Promise<Answer>
 
 /** No node answers. */
 export class Unreachable extends Error {}
 
-/** Longer than a node tries to make a change. */
+/** This exceeds the time for which a node tries to make a change. */
 export const patienceMs = 35_000
 
 export function nodeAt(state: string): Ask {
@@ -52,7 +52,7 @@ export function runningCib(state: string | undefined): Promise<Element> {
   return fromRunning(state, liveCib)
 }
 
-/** The same for any question. */
+/** Runs `read` against the node that `--state` names, or the default one. Throws `WrongRequest`. */
 export async function fromRunning<T>(state: string | undefined, read: (node: Ask) => Promise<T>): Promise<T> {
   const found =
     state === undefined ? (await import('../../runtime/control/state-folder.ts')).stateFolder(['node']) : { state }

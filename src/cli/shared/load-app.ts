@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url'
 import type { ModelOptions, RunOptions, SimulateOptions } from '../../api/runtime.ts'
 import { messageOf, SetupError } from '../../runtime/model/errors.ts'
 
-/** What the module of `--app` exports: options of the library, by their names there. */
+/** The exports of the `--app` module, which are named after the options of the library. */
 export type AppModule = Pick<ModelOptions, 'codec' | 'externs' | 'machines'> &
   Pick<RunOptions, 'app' | 'migrate'> &
   Pick<SimulateOptions, 'beforeRun'>

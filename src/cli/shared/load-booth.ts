@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { renderDiagnostics } from '../../advise/corosync/file.ts'
 import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
 
-/** Host names are looked up once, before the file is read. Its errors go to stderr. */
+/** Reads a booth.conf, and resolves each host name in it once. Diagnostics go to stderr. */
 export async function loadBooth(file: string): Promise<BoothConf | undefined> {
   const text = readFileSync(file, 'utf8')
   const { conf: first } = readBoothConf(text, file)

@@ -15,29 +15,29 @@ import { print } from '../../specs/print.ts'
 interface Loaded {
   readonly text: string
   readonly diagnostics: readonly Diagnostic[]
-  /** For a person on stderr: the diagnostics, or why the file cannot be read. */
+  /** The text for stderr: the rendered diagnostics, or the reason why the file cannot be read. */
   readonly findings: string
 }
 
-/** Without `root` it is no CIB, and `findings` says why, with the place. */
+/** `root` is undefined if the file is not a CIB, and `findings` gives the reason. */
 export interface OpenedCib extends Loaded {
   readonly root: Element | undefined
 }
 
-/** Without `cluster` it cannot be run, and `findings` says why, with the place. */
+/** `cluster` is undefined if nodes cannot run the CIB, and `findings` gives the reason. */
 export interface LoadedCib extends Loaded {
   readonly cluster: Cluster | undefined
 }
 
-/** The CIB in a file, or on standard input for `-`: XML or the text of pcs or crm, packed or not. Never throws. */
+/** Reads a CIB from a file, or from standard input for `-`: XML or the text of pcs or crm, possibly compressed. Never throws. */
 export async function openCib(file: string): Promise<OpenedCib> {
-  // Loading the readers of text takes longer than a small decision.
+  // The text readers are imported on demand, since loading them takes longer than scheduling a small CIB.
   const read = async (text: string) =>
     (isXml(text) ? readCib : (await import('../../formats/cib/read-posted.ts')).readPosted)(text, file)
   return { root: undefined, ...(await loaded(file, 'lossy', read)) }
 }
 
-/** The same for nodes that are to run it. They take only XML, in which nothing is assumed. */
+/** Reads and validates a CIB for nodes to run. Nodes accept only XML, since the text readers make assumptions. */
 export async function loadCib(
   file: string,
   members: readonly Member[],
@@ -69,7 +69,7 @@ async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
   return { ...found, text, findings }
 }
 
-/** By the names that a CIB has for them. */
+/** Lists the nodes under the names that a CIB uses for them. */
 export function membersOf({ nodes }: CorosyncConf): readonly Member[] {
   return nodes.map(({ id, name, address }) => ({ id, name: name ?? address }))
 }

@@ -15,18 +15,18 @@ import { nodeOf } from '../../logs/who.ts'
 
 export interface LogFile {
   readonly file: string
-  /** As FILE=ID says. */
+  /** The ID of an argument FILE=ID. */
   readonly node: NodeId | undefined
 }
 
-/** A file's name, and whose log it is when the argument says so; a file may also be called like that. */
+/** Parses an argument FILE or FILE=ID. If a file exists under the whole argument, it is not split. */
 export function logFileOf(argument: string): LogFile {
   const at = argument.lastIndexOf('=')
   const node = at > 0 && !existsSync(argument) ? nodeOf(argument.slice(at + 1)) : undefined
   return node === undefined ? { file: argument, node } : { file: argument.slice(0, at), node }
 }
 
-/** The logs of a cluster by the node that wrote them; or what is wrong with how they were given. `unread` receives what was left out. */
+/** Groups logs by the node that wrote them, or returns an error message. `unread` receives notes about skipped input. */
 export async function tellersIn(
   files: readonly LogFile[],
   conf: CorosyncConf | undefined,
@@ -40,7 +40,7 @@ export async function tellersIn(
   for (const { file, node } of files) {
     const name = nameOf(file)
     if (headOf(file, 1).length === 0) return `${name} cannot be read, or is empty`
-    // The logs of an archive were sieved while it was read.
+    // The logs of an archive were filtered while it was read.
     const text: LogText = {
       file: name,
       pieces: held.has(file) ? () => piecesOf(file) : keep(() => sieved(piecesOf(file))),

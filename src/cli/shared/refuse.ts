@@ -1,6 +1,6 @@
 import { misuse } from './verdict-code.ts'
 
-/** Says why a command cannot be carried out, and gives the exit code for that. */
+/** Prints why a command is refused, and returns the exit code for misuse. */
 export function refuse(why: string): number {
   process.stderr.write(`muster: ${why}\n`)
   return misuse

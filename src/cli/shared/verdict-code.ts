@@ -1,6 +1,6 @@
 import type { Verdict } from '../../explore/results/report.ts'
 
-/** How `muster check` ends, whatever it checked. */
+/** The exit codes of `muster check`, for all kinds of target. */
 export const exitCodes: Readonly<Record<Verdict, number>> = { holds: 0, violated: 1, incomplete: 2, vacuous: 3 }
 export const misuse = 4
 

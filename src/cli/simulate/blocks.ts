@@ -11,7 +11,8 @@ import type { Task } from '../../search/mpi/task.ts'
 import { type Drills, drilling } from '../../simulate/drill.ts'
 import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
 
-// Walks and drills in blocks of consecutive seeds, each at some rank. Put together they are those of a single process.
+// Divides random walks and simulation runs among MPI ranks, in blocks of consecutive seeds. The merged result equals that of a single
+// process.
 
 export interface Simulated {
   readonly sources: readonly Source[]
@@ -24,7 +25,7 @@ export interface TimedSimulation {
   readonly cpuSeconds: number
 }
 
-/** In a block. Each block of walks has to learn the steps of the machines anew. */
+/** The largest block sizes. Each block of walks has to fill its own step cache. */
 const most = { walks: 10_000, drills: 4 } as const
 
 export const walksTask: Task<Simulated, Required<Walks>, TimedSimulation> = {
@@ -93,7 +94,7 @@ export async function spreadDrills(
   }))
 }
 
-/** At least one, and where there are enough runs at least one for each rank. */
+/** Yields at least one block, and sizes the blocks so that the runs are spread over all ranks. */
 function* blocks<T>(
   runs: number,
   ranks: number,
@@ -104,7 +105,7 @@ function* blocks<T>(
   for (let from = 0; from === 0 || from < runs; from += size) yield block(from, Math.min(runs, from + size))
 }
 
-/** The conditions that did not go both ways in two blocks together. */
+/** Merges the coverage of two blocks: returns the conditions that have still not been both true and false. */
 function stillOneSided(a: readonly OneSided[], b: readonly OneSided[]): OneSided[] {
   return a.flatMap(one => {
     const other = b.find(({ machine, site }) => machine === one.machine && site === one.site)

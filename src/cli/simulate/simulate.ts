@@ -33,7 +33,10 @@ const usualDepth = 500
 const usualDrills = 100
 const usualSeconds = 60
 
-/** Walks at random through models, or plays those whose clocks run; exit 1 when something was found, 2 when a limit was met before, 0 when all walks went well. */
+/**
+ * Runs random walks, or timed simulation runs for models with running clocks. Exit codes: 0 no violation, 1 a violation, 2 the walks
+ * stopped at a limit, 4 misuse.
+ */
 export function run(names: readonly string[], options: SimulateOptions): Promise<number> {
   return onRanks(
     async () => [walksTask, drillsTask],

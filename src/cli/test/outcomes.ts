@@ -31,7 +31,7 @@ const outcome = (ok: boolean, title: string, ...details: readonly string[]): Out
   details: details.join('\n'),
 })
 
-/** Tries all that a project says about itself, one thing after the other. */
+/** Tests the models, scenarios, mutants and traces of a project, in that order. */
 export async function* outcomesOf(
   program: TProgram,
   sources: readonly Source[],
@@ -61,7 +61,7 @@ export async function* outcomesOf(
 }
 
 async function explored(model: TModel, program: TProgram): Promise<Outcome> {
-  // An edit may have made the model endless, and a test has to end.
+  // An edit may have made the state space infinite, so the search is bounded.
   const result = await exploreModel(model, program, await linkMachines(program), { maxStates: 2 * largest })
   clearProgress()
   if (result.refused.length > 0) return outcome(false, `model ${model.name}`, ...result.refused)
@@ -105,7 +105,7 @@ function caught(mutant: TMutant, sources: readonly Source[]): Outcome {
   )
 }
 
-/** A file is a run, and so is a folder with the files of several nodes. */
+/** Each trace file in the folder is one run, and so is each subfolder with the traces of several nodes. */
 function runsIn(folder: string): { readonly name: string; readonly files: readonly string[] }[] {
   const entries = (of: string) =>
     readdirSync(of)

@@ -29,6 +29,6 @@ test('a trace that cannot be read does not pass for a rejected one', async () =>
   expect(code).toBe(1)
 })
 
-test('nothing to test is no success', async () => {
+test('a project with nothing to test exits with 4', async () => {
   expect((await tested('')).code).toBe(4)
 })

@@ -9,20 +9,20 @@ export interface TicketOptions {
 export interface Action<Options = object> {
   /** As in a usage line: `TICKET NAME [VALUE]`. */
   readonly operands: string
-  /** The names of those flags. */
+  /** The keys of the action's own flags. */
   readonly flags?: readonly string[]
   /** An error that it throws is printed, with exit code 4. */
   readonly run: (operands: readonly string[], options: Options & TicketOptions, ask: Ask) => Promise<Outcome>
 }
 
-/** A request to the member. Rejects if it does not answer, or answers with an error. */
+/** Sends a request to the member. Rejects if it does not answer, or answers with an error. */
 export type Ask = <Answer extends Json>(request: {
   readonly do: string
   readonly [field: string]: Json
 }) => Promise<Answer>
 
 export interface Outcome {
-  /** What `--json` prints in place of `lines`. */
+  /** The value that `--json` prints instead of `lines`. */
   readonly answer: Json
   readonly lines: readonly string[]
   /** False if the request was refused or is still pending. */

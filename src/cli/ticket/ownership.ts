@@ -41,7 +41,7 @@ const words: Readonly<Record<string, string>> = {
   Redirect: 'not done: the owner has changed or does not answer',
 }
 
-/** A `Result` of the spec, in words. */
+/** Renders a `Result` of the spec as a message. */
 export function outcomeOf(ticket: string, answer: Answer): Outcome {
   const { result, owner, cause } = answer
   const line = `${ticket}: ${words[result] ?? (cause ? 'refused' : result)}${owner ? `, ${owner}` : ''}${cause ? `: ${cause}` : ''}`

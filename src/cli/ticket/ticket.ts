@@ -14,15 +14,15 @@ const actions: Readonly<Record<string, Action>> = {
   replicate,
 }
 
-/** Releases accept `--immediate` with any action. */
+/** `--immediate` is exempt, because earlier releases accept it with any action. */
 const ownFlags = Object.values(actions)
   .flatMap(one => one.flags ?? [])
   .filter(flag => flag !== 'immediate')
 
-/** Longer than a member waits for an election or a revoke. */
+/** This exceeds the time that a member waits for an election or a revoke. */
 const patience = 65_000
 
-/** 0 done, 1 refused or not yet, 4 misuse or nobody answers. */
+/** `muster ticket`: runs one action. Exit codes: 0 done, 1 refused or pending, 4 misuse or no member answers. */
 export async function run(name: string, operands: readonly string[], options: TicketOptions): Promise<number> {
   const action = Object.hasOwn(actions, name) ? actions[name] : undefined
   if (!action) return fail(`unknown action ${name}; expected one of ${Object.keys(actions).join(', ')}`)

@@ -19,7 +19,7 @@ const tourModels: readonly string[] = [
   'SatellitesLastResort',
 ]
 
-/** Explores those models. Those that do what they say are counted, and any other is named. */
+/** Explores the tour's models. It counts those that match their `expect`, and names the others. */
 export async function explored(program: TProgram, say: (line: string) => void): Promise<Part> {
   const machineOf = await linkMachines(program)
   const all = modelsOf(program)

@@ -1,13 +1,13 @@
-/** One thing that the tour shows, and what came of it. */
+/** One part of the tour, with its result. */
 export interface Part {
   readonly what: string
   readonly good: boolean
   readonly told: string
-  /** It is not good only because a timeout ended the run. */
+  /** The part failed only because of a timeout. */
   readonly timedOut?: true
 }
 
-/** 0 if all parts are good, 2 if only a timeout kept some from it, and otherwise 1. */
+/** Returns 0 if all parts passed, 2 if all failures are timeouts, and otherwise 1. */
 export function exitCodeOf(parts: readonly Part[]): 0 | 1 | 2 {
   const failed = parts.filter(part => !part.good)
   if (failed.length === 0) return 0

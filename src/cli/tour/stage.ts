@@ -10,18 +10,18 @@ import { onLoopback } from '../../launch/cluster.ts'
 import { type NodeProcess, nodeProcess, type ProcessOptions } from '../../launch/processes.ts'
 import { packageRoot } from '../../specs/load.ts'
 
-/** All that takes part, each in a process of its own on loopback. */
+/** The daemons of the tour, each in its own process on loopback. */
 export interface Stage {
   /** The first site: three nodes of one ring. */
   readonly nodes: readonly NodeProcess[]
-  /** Nodes beyond that ring. */
+  /** The satellites of that ring. */
   readonly satellites: readonly NodeProcess[]
   /** The second site: a cluster of one node. */
   readonly other: NodeProcess
   /** The members of booth: one for each site, and an arbitrator. */
   readonly booth: readonly NodeProcess[]
   readonly names: ReadonlyMap<NodeId, string>
-  /** What each kind of member recorded. */
+  /** The trace files of each group of daemons. */
   readonly traces: {
     readonly ring: readonly string[]
     readonly other: readonly string[]
@@ -32,7 +32,7 @@ export interface Stage {
 const satellites = [101, 102]
 const boothMembers = ['127.0.0.31', '127.0.0.32', '127.0.0.33']
 
-/** `rebooted`: a node that was fenced is up again. */
+/** Writes the configuration files and prepares the processes. `rebooted` is called when a fenced node is up again. */
 export async function setStage(folder: string, rebooted: (id: NodeId) => void): Promise<Stage> {
   const examples = path.join(packageRoot(), 'conformance', 'examples')
   const { conf: example } = await loadCorosyncConf(path.join(examples, 'three-nodes.conf'))
@@ -107,7 +107,7 @@ ticket = "shop"
 `
 }
 
-/** Of all that listens on this address. */
+/** Returns a TCP port that is free on this address. */
 function freePort(address: string): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer()

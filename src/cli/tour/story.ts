@@ -5,20 +5,20 @@ import { sleep } from '../../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Stage, setStage } from './stage.ts'
 
-/** What happened, fact by fact, and what did not happen that should have. */
+/** The result of the failover demonstration. `wrong` lists its failures. */
 export interface Told {
   readonly stage: Stage
   readonly wrong: readonly string[]
-  /** A timeout is all that went wrong. */
+  /** The only failure is a timeout. */
   readonly timedOut: boolean
 }
 
-/** Nothing of it takes longer, on a machine that does something else besides. */
+/** The time limit of each step, which allows for a busy machine. */
 const patience = 30_000
 /** A fenced node has to boot and start. */
 const rebootLimit = 90_000
 
-/** Plays what clusters are for: a node dies, one is cut off, a service changes sites. `fact` hears each thing as it is seen. */
+/** Demonstrates a node crash, a partition and a move between sites. `fact` is called with each observed result. */
 export async function play(folder: string, fact: (text: string) => void): Promise<Told> {
   const wrong: string[] = []
   let timedOut = false
@@ -28,7 +28,7 @@ export async function play(folder: string, fact: (text: string) => void): Promis
   const everybody = [...nodes, ...satellites, other, ...booth]
   const name = (id: NodeId) => names.get(id) ?? String(id)
 
-  /** Waits until it is so, as the first node that is up has it; says how long that took. */
+  /** Polls the first node that answers until the condition holds, and returns the status and the time taken. */
   async function until(what: string, holds: (now: ResourcesStatus) => boolean, whom = nodes): Promise<Seen> {
     const began = performance.now()
     for (;;) {
@@ -120,7 +120,7 @@ async function resourcesOf(nodes: readonly NodeProcess[]): Promise<ResourcesStat
   return undefined
 }
 
-/** By satellite its parent, once all have one. */
+/** Waits until every satellite has a parent, and returns the parents by satellite. */
 async function parentsOf(nodes: readonly NodeProcess[], count: number): Promise<Readonly<Record<string, NodeId>>> {
   const until = performance.now() + patience
   while (performance.now() < until) {
@@ -141,7 +141,7 @@ async function split(nodes: readonly NodeProcess[], lost: NodeProcess): Promise<
   ])
 }
 
-/** Asks until it is granted: the first time members may not have met yet. */
+/** Retries until the ticket is granted, since the members may not have connected yet. */
 async function grant(member: NodeProcess): Promise<void> {
   const until = performance.now() + patience
   while (performance.now() < until) {

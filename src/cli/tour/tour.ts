@@ -15,9 +15,8 @@ import type { Stage } from './stage.ts'
 import { play } from './story.ts'
 
 /**
- * What `npm start` does, for somebody who has never seen it: explores some shipped models, runs clusters of real processes
- * through faults, rechecks what they recorded, and says what came of it. 0 when all of it went as it should, 2 after
- * a timeout, else 1.
+ * `muster tour`, which `npm start` runs: explores some shipped models, runs real clusters through faults, checks their traces, and prints
+ * a summary. Exit codes: 0 all passed, 2 a timeout, 1 any other failure.
  */
 export async function run(options: { readonly json?: boolean }): Promise<number> {
   const say = (line: string) => void process.stderr.write(`${line}\n`)

@@ -1,4 +1,4 @@
-/** What `muster explain` says about what is found in a CIB. */
+/** The diagnostic codes for CIBs, as `muster explain` prints them. */
 export const cibCodes: Readonly<Record<string, { readonly title: string; readonly explanation: string }>> = {
   CB001: {
     title: 'The file is not well-formed XML',

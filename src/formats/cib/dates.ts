@@ -43,7 +43,7 @@ export function readDate(element: Element, now: number): boolean {
   return (from === undefined || now >= from) && (until === undefined || now <= until)
 }
 
-/** Months are those of the calendar: one after the 31st of January is the last of February. */
+/** Adds a duration. Months are calendar months: one month after 31 January is the last day of February. */
 function after(start: number, { attributes }: Element): number {
   const amount = (name: string) => Number(attributes[name] ?? 0)
   const date = new Date(start * 1000)

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { escapeAsPacemaker } from './escape.ts'
 
-/** The MD5 by which Pacemaker remembers the parameters of an action: of one element with its attributes by name. */
+/** Pacemaker's digest of an action's parameters: the MD5 of one element with its attributes sorted by name. */
 export function digestOf(parameters: ReadonlyMap<string, string>): string {
   const sorted = [...parameters].sort(([a], [b]) => (a < b ? -1 : 1))
   const pairs = sorted.map(([name, text]) => ` ${name}="${escapeAsPacemaker(text)}"`)

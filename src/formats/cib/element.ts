@@ -1,4 +1,4 @@
-/** An element as it stands in the text; line and column count from 1. Text between elements means nothing in a CIB. */
+/** An XML element with its position; line and column count from 1. Text between elements has no meaning in a CIB. */
 export interface Element {
   readonly name: string
   readonly attributes: Readonly<Record<string, string>>

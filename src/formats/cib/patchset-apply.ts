@@ -49,7 +49,7 @@ function apply(tree: Draft, change: Element): Insertion | undefined {
     throw new Malformed(change, 'the position must be a whole number')
   const position = Number(given ?? 0)
   const found = tree.find(change, operation === 'delete' && given !== undefined ? position : undefined)
-  // What is gone already is no error to Pacemaker either.
+  // As in Pacemaker, deleting a missing element is no error.
   if (!found && operation === 'delete') return undefined
   if (!found) throw new Malformed(change, `cannot ${operation}: there is no ${path.slice(0, 300)}`)
   const { parent, child } = found
@@ -66,7 +66,7 @@ function apply(tree: Draft, change: Element): Insertion | undefined {
   if (parent === tree.top) throw new Malformed(change, `cannot ${operation} the root`)
   parent.children.splice(parent.children.indexOf(child), 1)
   if (operation === 'delete') return undefined
-  // Later paths may lead through it, and it must not count for other positions.
+  // Park it at the end, where later paths can find it and it does not shift other positions.
   parent.children.push(child)
   return { change, parent, child, position }
 }
@@ -75,7 +75,7 @@ function apply(tree: Draft, change: Element): Insertion | undefined {
 class Draft {
   readonly top: Element
   readonly #copies = new Set<Element>()
-  /** Comparisons of siblings: enough to change each of 5,000 resources a few times. */
+  /** The remaining comparisons of siblings, which suffice to change each of 5,000 resources a few times. */
   #budget = 100_000_000
 
   constructor(root: Element) {

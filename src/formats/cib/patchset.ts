@@ -31,7 +31,7 @@ function compare(before: Element, after: Element, path: string, changes: Changes
   const addressable = addressableIn(before)
   const origins = originsOf(before, after, addressable)
   const staying = ascending(origins)
-  // Only what a path can name can be moved.
+  // A child can be moved only if a path identifies it.
   const kept = origins.map(at => (staying.has(at) || addressable.has(before.children[at] as Element) ? at : -1))
   const keptSet = new Set(kept)
   let position = 0
@@ -62,7 +62,7 @@ function modification({ attributes: old }: Element, { name, attributes: now }: E
   return [element('change-list', {}, list), element('change-result', {}, [element(name, now)])]
 }
 
-/** The children that a path names without doubt. */
+/** Returns the children that a path identifies unambiguously. */
 function addressableIn({ children }: Element): ReadonlySet<Element> {
   const counts = new Map<string, number>()
   for (const child of children)
@@ -70,7 +70,7 @@ function addressableIn({ children }: Element): ReadonlySet<Element> {
   return new Set(children.filter(one => !one.name.startsWith('#') && counts.get(stepTo(one)) === 1))
 }
 
-/** For each new child the index of the old one that it continues, or -1. One that is not addressable has to be unchanged. */
+/** Maps each new child to the index of its old version, or to -1. A child that is not addressable matches only if unchanged. */
 function originsOf(before: Element, after: Element, addressable: ReadonlySet<Element>): readonly number[] {
   const places = new Map<string, number[]>()
   for (const [at, child] of [...before.children.entries()].reverse()) {

@@ -31,7 +31,7 @@ const damage = fc.constantFrom(
   '<other/>',
 )
 
-test('skimmed histories are what the parser reads, with their places and mistakes', () => {
+test('skimmed histories equal the parsed ones, including positions and errors', () => {
   fc.assert(
     fc.property(status, damage, fc.nat(), (whole, inserted, where) => {
       const at = where % whole.length
@@ -41,7 +41,7 @@ test('skimmed histories are what the parser reads, with their places and mistake
   )
 })
 
-test('histories are passed over unread by who looks for what they do not have', () => {
+test('a history is skipped if it does not contain the sought text', () => {
   const { root } = readXml('<lrm><lrm_resources><lrm_resource id="web"/></lrm_resources></lrm>', 'cib.xml', true)
   const ids = (sought: RegExp) =>
     [...eachChild(within(root, 'lrm_resources'), sought)].map((one: Element) => one.attributes.id)

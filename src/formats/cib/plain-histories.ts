@@ -1,9 +1,9 @@
 import type { Element } from './element.ts'
 
 /**
- * Histories as Pacemaker writes them, which are nearly all of a large CIB: `lrm_resource` elements with empty `lrm_rsc_op` in them, one
- * blank between attributes, and printable ASCII without entities in double quotes. Tags with the same attributes are matched by one
- * pattern, ten times as fast as a parser for all of XML reads them. Whatever is written otherwise is left to that parser.
+ * A fast reader for operation histories, which make up nearly all of a large CIB. It accepts only the form that Pacemaker writes:
+ * `lrm_resource` elements with empty `lrm_rsc_op` children, one space between attributes, and double-quoted printable ASCII without
+ * entities. One regular expression matches all tags with the same attributes, ten times as fast as the XML parser, which reads the rest.
  */
 export class PlainHistories {
   readonly #text: string
@@ -13,12 +13,12 @@ export class PlainHistories {
     this.#text = text
   }
 
-  /** How many elements `end` has passed over. */
+  /** The number of elements that `end` has skipped. */
   get elements(): number {
     return this.#resources.count + this.#operations.count
   }
 
-  /** Where the plain histories that begin here end. */
+  /** Returns the end offset of the plain histories that begin at `from`. */
   end(from: number): number {
     for (let at = from; ; ) {
       const next = this.#behindResource(at)
@@ -27,7 +27,7 @@ export class PlainHistories {
     }
   }
 
-  /** The elements of a stretch that is known to be plain. */
+  /** Yields the elements of a range that `end` has accepted. */
   *read(from: number, upTo: number, start: Place): Generator<Element> {
     const text = this.#text
     const placeOf = places(text, from, upTo, start)
@@ -47,7 +47,7 @@ export class PlainHistories {
     }
   }
 
-  /** -1 where there is no plain one. */
+  /** Returns the offset after the plain `lrm_resource` at `from`, or -1 if there is none. */
   #behindResource(from: number): number {
     const text = this.#text
     if (!this.#resources.standsAt(text, behindBlanks(text, from))) return -1
@@ -63,7 +63,7 @@ const closing = '</lrm_resource>'
 
 type Place = Pick<Element, 'line' | 'column'>
 
-/** The places of offsets in a stretch, asked for in rising order. */
+/** Returns a function from offsets in a range to line and column. It must be called with ascending offsets. */
 export function places(text: string, from: number, upTo: number, start: Place): (offset: number) => Place {
   const stretch = text.slice(from, upTo)
   let line = start.line
@@ -98,10 +98,10 @@ interface Form {
 const value = '[^\\0-\\x1f"&<\\x7f-\\uffff]*'
 const mostForms = 32
 
-/** The tags of one element, in the forms that were seen so far. */
+/** Matches the tags of one element name, and learns a pattern for each new list of attributes. */
 class Tags {
   readonly name: string
-  /** Behind the tag that was matched last. */
+  /** The offset after the last matched tag. */
   end = 0
   count = 0
   readonly #any: RegExp
@@ -119,7 +119,7 @@ class Tags {
       if (!form.pattern.test(text)) continue
       this.end = form.pattern.lastIndex
       this.count++
-      // What is frequent comes to be tried first.
+      // Move the form forward, so that frequent forms are tried first.
       if (i > 0) forms.splice(i - 1, 2, form, forms[i - 1] as Form)
       return true
     }

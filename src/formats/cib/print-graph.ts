@@ -5,7 +5,7 @@ export interface GraphAction {
   readonly id: number
   readonly operation: string
   readonly key: string
-  /** The key with the number of the instance, where history knows it without. */
+  /** The key with the clone instance number, if the history records the key without it. */
   readonly longKey?: string
   readonly node?: { readonly name: string; readonly id: string }
   readonly resource?: {
@@ -15,14 +15,14 @@ export interface GraphAction {
   }
 }
 
-/** An action in a drawing: `done` ones are in the graph; others were needed, and are impossible. */
+/** An action in a DOT graph. It is `done` if it is in the transition graph; otherwise it is required but cannot run. */
 export interface DotAction {
   readonly name: string
   readonly pseudo: boolean
   readonly done: boolean
 }
 
-/** `waits`: the second is really held back by the first. */
+/** An ordering in a DOT graph. `waits` means that `to` actually waits for `from`. */
 export interface DotEdge {
   readonly from: string
   readonly to: string

@@ -11,7 +11,7 @@ export function tag(name: string, attributes: Tag['attributes'] = {}, children: 
   return { name, attributes, children }
 }
 
-/** One element a line, indented as Pacemaker does it. */
+/** Prints one element per line, indented as in Pacemaker. */
 export function printXml({ name, attributes, children }: Tag, indent = ''): string {
   let open = `${indent}<${name}`
   for (const [key, value] of Object.entries(attributes))

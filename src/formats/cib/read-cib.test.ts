@@ -12,7 +12,7 @@ function found(text: string): string[] {
 }
 
 describe('a broken CIB', () => {
-  test('is refused with the place and the cause', () => {
+  test('is refused with the position and the cause', () => {
     const { root, diagnostics } = readCib('<cib>\n  <configuration>\n  </configration>\n</cib>', 'cib.xml')
     expect(root).toBeUndefined()
     expect(diagnostics).toMatchObject([{ code: 'CB001', span: { line: 3 } }])
@@ -36,7 +36,7 @@ describe('a broken CIB', () => {
     expect(asking('<nvpair name="clone-max" value="200"/><clone/>')).toEqual([])
   })
 
-  test('is told of constraints that name nobody', () => {
+  test('gets a warning for a constraint that names an unknown resource', () => {
     const text = `<cib><configuration>
 <resources><primitive id="web" class="ocf" provider="heartbeat" type="apache"/></resources>
 <constraints><rsc_location id="l" rsc="wab" node="a" score="1"/></constraints></configuration></cib>`
@@ -47,7 +47,7 @@ describe('a broken CIB', () => {
     ])
   })
 
-  test('never throws, and every finding has a place', () => {
+  test('never throws, and every diagnostic has a position', () => {
     const piece = fc.constantFrom(
       '<cib>',
       '</cib>',

@@ -11,15 +11,18 @@ export interface ReadCib {
   readonly diagnostics: readonly Diagnostic[]
 }
 
-/** Of each kind. */
+/** The limit applies to each diagnostic code separately. */
 const mostWarnings = 100
 
-/** Reads a CIB in XML. Never throws. */
+/**
+ * Reads a CIB in XML, and never throws. This is the entry to the folder: `xml` parses, `upgrade` converts from Pacemaker 1, `schema`
+ * validates, `text` reads the output of pcs and crm, and `verbatim` and `patchset` serve edits.
+ */
 export function readCib(text: string, file: string): ReadCib {
   return cibFrom(readXml(text, file), text, file)
 }
 
-/** Holds a tree to what a CIB has to be, and brings it to today's schema. */
+/** Checks the structure and the limits of a parsed CIB, and upgrades it to the current schema. */
 export function cibFrom({ root, diagnostics }: ReadCib, text: string, file: string): ReadCib {
   if (!root) return { root, diagnostics }
   const at = findingsIn(text, file)
@@ -60,12 +63,12 @@ function missingIn(root: Element, at: ReturnType<typeof findingsIn>): readonly D
   })
 }
 
-/** What is said of an element of this text. */
+/** Returns a function that makes a diagnostic at an element of this text. */
 export function findingsIn(
   text: string,
   file: string,
 ): (element: Element, severity: Diagnostic['severity'], code: string, message: string, hint?: string) => Diagnostic {
-  // Findings are few and mostly in order, so lines are counted on from the last one.
+  // Diagnostics are few and mostly in order, so counting lines resumes from the previous one.
   let [line, begin] = [1, 0]
   return (element, severity, code, message, hint) => {
     if (element.line < line) [line, begin] = [1, 0]

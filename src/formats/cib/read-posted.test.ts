@@ -191,19 +191,19 @@ describe.each(Object.entries(texts))('%s', (_, text) => {
         .replaceAll('\n', '\r\n'),
     ],
     ['without indents', text.replace(/^\s+/gm, '')],
-  ])('%s says what the XML says', (_, posted) => {
+  ])('the text %s has the same content as the XML', (_, posted) => {
     expect(said(posted, 'CB008')).toEqual([])
     expect(factsOf(rootOf(posted))).toEqual(factsOf(rootOf(xml)))
     expect(looksPosted(posted)).toBe(true)
   })
 })
 
-test('a value has the place where it stands', () => {
+test('a value has its line and column', () => {
   const label = within(rootOf(crm), 'configuration', 'resources', 'group', 'primitive', 'instance_attributes', 'nvpair')
   expect(label).toMatchObject({ line: 6, column: 9 })
 })
 
-test('a status says what runs and what has failed', () => {
+test('a status gives the running and the failed resources', () => {
   const text = `${crm.replace('-50', '0')}\n${status}`
   expect(said(text, 'CB008')).toEqual([])
   expect([planned(text), planned(status)]).toEqual([[], []])
@@ -216,7 +216,7 @@ test('a status says what runs and what has failed', () => {
   ).toEqual([])
 })
 
-test('what is not read, and what is assumed, is said', () => {
+test('ignored lines and assumptions are reported', () => {
   const text =
     'Dear all\nprimitive website apache\norder o soon: x y\ncolocation c inf: websit db:Master\npcs resource relocate run'
   expect(said(text, 'CB008').map(one => one.split(' ')[0])).toEqual(['1:1', '3:9', '5:1'])
@@ -226,11 +226,11 @@ test('what is not read, and what is assumed, is said', () => {
   expect(said('Dear all', 'CB004')).toHaveLength(1)
 })
 
-test('no resource comes to hold itself', () => {
+test('a resource cannot contain itself', () => {
   expect(said('group g h\ngroup h g\nclone c c', 'CB008')).toHaveLength(2)
 })
 
-test('any mixture of lines and words is read or refused, with places in the text', () => {
+test('any mixture of lines and words is read or refused, with positions inside the text', () => {
   const all = [...Object.values(texts), status, 'constructor __proto__'].join('\n')
   const line = fc.tuple(fc.constantFrom(...all.split('\n')), fc.nat(15), fc.constantFrom(...all.split(/\s+/)))
   const changed = line.map(([text, at, word]) =>

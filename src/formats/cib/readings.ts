@@ -1,8 +1,8 @@
-/** How Pacemaker reads texts as scores, truths and times (pacemaker-explained, "Data types"). */
+/** Parses scores, booleans and durations as Pacemaker does (pacemaker-explained, "Data types"). */
 
 const infinity = 1_000_000
 
-/** So that the engine's sums stay exact. */
+/** Clamps a number, so that the scheduler's sums stay exact. */
 function bounded(number: number): number {
   const largest = 2 ** 46
   return number > largest ? largest : number < -largest ? -largest : number
@@ -66,7 +66,7 @@ const roles: Readonly<Record<string, number>> = {
   promoted: 4,
 }
 
-/** A role's number; 0 for none, and for a word that is none. */
+/** Returns the number of a role, or 0 if the role is missing or unknown. */
 export function readRole(text: string | undefined): number {
   return roles[text?.toLowerCase() ?? ''] ?? 0
 }

@@ -1,9 +1,9 @@
-/** Whether it is for the reader of CIBs in XML. An empty text is, and that reader says what it lacks. */
+/** Whether the XML reader should take a text. It also takes an empty text, for which it reports an error. */
 export function isXml(text: string): boolean {
   return /^\s*(?:<(?!pre>|code>)|$)/.test(text) && !isMonitorXml(text)
 }
 
-/** What `crm_mon --output-as=xml` and `pcs status xml` print. */
+/** Whether a text is the output of `crm_mon --output-as=xml` or `pcs status xml`. */
 export function isMonitorXml(text: string): boolean {
   return /^\s*(?:<\?xml[^>]*>\s*)?<(?:crm_mon|pacemaker-result)\b[^>]*>\s*<summary>/.test(text.slice(0, 4_096))
 }
@@ -11,7 +11,7 @@ export function isMonitorXml(text: string): boolean {
 const signs =
   /(?:^|[\s#$])(?:pcs (?:-\S+|resource|constraint|stonith|property|status|config)|crm (?:configure|status))\s|^[>\t ]{0,20}(?:primitive \S+ \S|(?:coll?ocation|order|location) \S+ .{0,200}: |node (?:\d+:|\$id=))| \(class=\w| Constraints:|Online: \[|Current DC: |\((?:ocf|stonith):\S{1,200}\):/m
 
-/** Whether a text begins as one that `readPosted` is for. */
+/** Whether the start of a text looks like input for `readPosted`. */
 export function looksPosted(head: string): boolean {
   return /<cib[\s>]/.test(head) || signs.test(head) || isMonitorXml(head)
 }

@@ -1,9 +1,9 @@
 import type { Element } from './element.ts'
 
-/** Elements that name another by its id, and nodes, whose ids are of their own. */
+/** The ids of these elements are references, or in the case of nodes have their own namespace. */
 const referring = new Set(['obj_ref', 'resource_ref', 'role', 'node'])
 
-/** Each element whose id an earlier one has, with that one. */
+/** Pairs each element that repeats an id with the first element that has this id. */
 export function repeatedIds(configuration: Element): readonly (readonly [again: Element, first: Element])[] {
   const seen = new Map<string, Element>()
   const found: [Element, Element][] = []

@@ -10,7 +10,7 @@ test('secrets are known by their names', () => {
   expect(`${secret} ${open}`.split(' ').filter(isSecretName)).toEqual(secret.split(' '))
 })
 
-// What stands between the brackets is secret.
+// The brackets mark the secrets.
 test.each([
   '<nvpair id="a" name="password" value="[a b]"/><nvpair name="ip" value="10.0.0.1"/>',
   "<nvpair value='[a>b]'\n name='passwd'></nvpair>",

@@ -12,7 +12,7 @@ export function isSecretName(name: string): boolean {
 
 type Range = readonly [start: number, end: number]
 
-/** Stars in the place of each secret, in XML, in the text of pcs or crm, or in a message. Lines and columns stay. */
+/** Replaces each secret with asterisks, in XML, in the text of pcs or crm, or in a message. Lines and columns are preserved. */
 export function masked(text: string): string {
   let result = ''
   for (const [start, end] of [...inPairs(text), ...embeddedIn(text)].sort((a, b) => a[0] - b[0])) {
@@ -22,7 +22,7 @@ export function masked(text: string): string {
   return result + text.slice(result.length)
 }
 
-/** Removes the secrets among these parameters from what an agent has printed. */
+/** Returns a function that removes the secrets among these parameters from an agent's output. */
 export function concealing(parameters: Iterable<readonly [name: string, value: string]>): (output: string) => string {
   return output => {
     if (output === '') return output
@@ -35,13 +35,13 @@ export function concealing(parameters: Iterable<readonly [name: string, value: s
   }
 }
 
-/** Line by line, in a URL, in JSON, and as `set -x` quotes it. */
+/** The forms in which a secret may be printed: line by line, in a URL, in JSON, and quoted by `set -x`. */
 function spellingsOf(secret: string): readonly string[] {
   const quoted = [JSON.stringify(secret).slice(1, -1), secret.replaceAll("'", "'\\''")]
   return [...secret.split('\n'), encodeURIComponent(secret.replace(/\p{Cs}/gu, '')), ...quoted]
 }
 
-/** The XML need not be well-formed: a password with a bare `&`, `<` or quote is what a diagnostic is likely to point at. */
+/** Accepts malformed XML, since a diagnostic is likely to quote a password with a bare `&`, `<` or quote. */
 function* inPairs(text: string): Iterable<Range> {
   const starts = Array.from(text.matchAll(/<(?:nvpair|recipient)\s/g), one => one.index)
   for (const [i, start] of starts.entries()) {
@@ -59,7 +59,7 @@ function* inPairs(text: string): Iterable<Range> {
   }
 }
 
-/** Whoever knows the URL of an alert's recipient can post to it. */
+/** The URL of an alert's recipient is a secret, since it suffices to post there. */
 export function isWebhook(recipient: string): boolean {
   return /^https?:\/\//i.test(recipient)
 }
@@ -87,7 +87,7 @@ function* embeddedIn(text: string): Iterable<Range> {
       yield [index + all.length - secret.length, index + all.length]
 }
 
-/** Each ends with the secret: in a URL, and in the commands with which setup scripts give hacluster its password. */
+/** Each pattern ends with the secret: in a URL, or in a command with which setup scripts set hacluster's password. */
 const unnamed: readonly RegExp[] = [
   /:\/\/[^\s:/@]{0,200}:([^\s/]{1,500})(?=@)/g,
   /\becho ([^\n]{1,200}?)(?= ?\| ?(?:sudo )?(?:ch)?passwd\b)/g,

@@ -1,4 +1,4 @@
-/** Pacemaker's schema accepts a dot in a ticket's name and in ids made from it; booth does not, so no ticket of booth is mistaken. */
+/** Pacemaker's schema accepts a dot in a ticket's name and booth does not, so this prefix cannot clash with a booth ticket. */
 const negation = 'not.'
 
 /** The `ticket` of an `rsc_ticket`: `not.NAME` depends on not owning NAME. */

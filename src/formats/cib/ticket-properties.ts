@@ -4,7 +4,7 @@ import { childrenOf, type Element, within } from './xml.ts'
 /** The set of cluster properties in which a floating ticket member keeps its settings. */
 export const propertySet = 'muster-tickets'
 
-/** An operator's file knows nothing of those settings, and a member that is down could not write them again. */
+/** Carries those settings over to a new CIB. An operator's file lacks them, and a member that is down could not restore them. */
 export function keepingTicketSettings(current: Element, given: Element): Element {
   const settingsIn = (root: Element): Element | undefined =>
     childrenOf(within(root, 'configuration', 'crm_config'), 'cluster_property_set').find(

@@ -13,7 +13,7 @@ test.each([
   ['is circular', 'constraints', '<rule id="r"><rule id-ref="r"/></rule>'],
   ['references expand to more', 'constraints', doubling.join('')],
   ['sets and tags expand to more', 'constraints', `<rsc_order>${set}${set}</rsc_order>`],
-])('refused with its place: %s', (why, section, inner) => {
+])('is refused with its position: %s', (why, section, inner) => {
   expect(readCib(`<cib><configuration><${section}>\n${inner}</${section}></configuration></cib>`, 'x')).toMatchObject({
     root: undefined,
     diagnostics: [{ message: expect.stringContaining(why), span: { line: 2 } }],

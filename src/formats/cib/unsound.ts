@@ -1,16 +1,16 @@
 import { childrenOf, type Element, within } from './xml.ts'
 
-/** Why nothing can be decided about a configuration. */
+/** A defect that prevents scheduling a configuration. */
 export interface Unsound {
   readonly at: Element
   readonly code: 'CB003' | 'CB011'
   readonly what: string
 }
 
-/** Far beyond any real cluster. */
+/** These limits are far beyond any real cluster. */
 const most = { nodes: 5_000, pairs: 1_000_000, referred: 2_000_000, depth: 64 }
 
-/** Resources that do not fit in each other, and a few lines that stand for endlessly much. */
+/** Finds too many nodes, invalid nesting of resources, and references or sets that expand beyond the limits. */
 export function unsoundIn(configuration: Element): Unsound | undefined {
   const beyond = within(configuration, 'nodes')?.children[most.nodes]
   if (beyond) return { at: beyond, code: 'CB003', what: `there are more than ${most.nodes} nodes` }
@@ -21,7 +21,7 @@ export function unsoundIn(configuration: Element): Unsound | undefined {
   )
 }
 
-/** What each kind of resource may have as members. */
+/** The kinds of member that each kind of resource may contain. */
 export const mayHold: ReadonlyMap<string, readonly string[]> = new Map([
   ['primitive', []],
   ['group', ['primitive']],
@@ -70,7 +70,7 @@ function endless(configuration: Element): Unsound | undefined {
   return at && { at, code: 'CB003', what }
 }
 
-/** A constraint between sets, tags or templates is one between each two of their members. */
+/** A constraint between sets, tags or templates expands to one constraint for each pair of their members. */
 function tooManyPairs(configuration: Element): Unsound | undefined {
   const sizes = new Map<string | undefined, number>()
   const sizeOf = (id: string | undefined) => sizes.get(id) ?? 1

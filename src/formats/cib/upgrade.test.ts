@@ -23,7 +23,7 @@ const old = `<cib validate-with="pacemaker-1.0" admin_epoch="0" epoch="1" num_up
 <status><node_state id="1"><transient_attributes id="1"><instance_attributes id="k">
 <nvpair id="k1" name="fail-count-f" value="3"/></instance_attributes></transient_attributes></node_state></status></cib>`
 
-test('a CIB of Pacemaker 1 says what cibadmin --upgrade makes of it', () => {
+test('a CIB of Pacemaker 1 is upgraded as by cibadmin --upgrade', () => {
   const { root, diagnostics } = readCib(old, 'old.xml')
   expect([...factsOf(root as Element)].sort()).toEqual([
     'crm_config cluster_property_set nvpair(name=stonith-enabled value=false)',
@@ -42,12 +42,12 @@ test('a CIB of Pacemaker 1 says what cibadmin --upgrade makes of it', () => {
   expect(JSON.stringify(root)).toContain('fail-count-f#monitor_0')
 })
 
-test('a default that is there already goes before the old option', () => {
+test('an existing default takes precedence over the old option', () => {
   const defaults = '<op_defaults><meta_attributes><nvpair name="timeout" value="1"/></meta_attributes></op_defaults>'
   expect(JSON.stringify(readCib(old.replace('<constraints/>', defaults), '').root)).not.toContain('90s')
 })
 
-test('one of a later schema stays as it is', () => {
+test('a CIB of a later schema is unchanged', () => {
   const root = readXml(old.replace('pacemaker-1.0', 'pacemaker-3.0'), '').root as Element
   expect(upgraded(root)).toBe(root)
 })

@@ -1,11 +1,11 @@
 import { childrenOf, type Element, within } from './xml.ts'
 
-/** Hears of each setting that gets another name or place, or is dropped. */
+/** Called for each setting that the upgrade renames, moves or drops. */
 export type Changed = (at: Element, what: string) => void
 
 /**
- * A CIB of Pacemaker 1 (schemas before pacemaker-3.0) as later versions read it; any other as it is, at no cost. `master`
- * elements and the roles Master and Slave stay: the policy engine reads them.
+ * Upgrades a CIB of Pacemaker 1 (schemas before pacemaker-3.0), and returns any other unchanged. `master` elements and the roles Master
+ * and Slave remain, since the scheduler reads them.
  */
 export function upgraded(root: Element, changed: Changed = () => {}): Element {
   if (!/^(?:pacemaker|transitional)-[012]\./.test(root.attributes['validate-with'] ?? '')) return root
@@ -26,7 +26,7 @@ export function isRetiredOption(name: string): boolean {
 
 type Setting = readonly [name: string, value: string]
 
-/** What a value in a set of this kind has become; nothing where it has no successor. */
+/** Returns the upgraded form of a setting in a set of this kind, or undefined if it is dropped. */
 function successor(kind: string, [name, value]: Setting): Setting | undefined {
   if (kind === 'cluster_property_set') {
     if (/^(?:default.migration.threshold|expected-quorum-votes|notification-(?:agent|recipient))$/.test(name))
@@ -39,7 +39,7 @@ function successor(kind: string, [name, value]: Setting): Setting | undefined {
   if (kind === 'meta_attributes') {
     if (/^resource.failure.stickiness$/.test(name))
       return value === '-INFINITY' ? ['migration-threshold', '1'] : undefined
-    // What was to run in a container must not start outside of one.
+    // A resource that was meant to run in a container must not start outside one.
     return /^isolation(?:-host|-instance|-wrapper)?$/.test(name) ? ['target-role', 'Stopped'] : [name, value]
   }
   if (name === 'pcmk_arg_map') return undefined
@@ -73,7 +73,7 @@ function without(element: Element, unwanted: (child: Element) => boolean): Eleme
   return { ...element, children: element.children.filter(child => !unwanted(child)) }
 }
 
-/** A copy whose ids are its own. */
+/** Copies an element, and appends a suffix to each id. */
 function copied(element: Element, suffix: string): Element {
   const { id } = element.attributes
   return {
@@ -82,13 +82,13 @@ function copied(element: Element, suffix: string): Element {
   }
 }
 
-/** Meta-attributes that count when, and as much as, the set that they come from. */
+/** Makes a set of meta-attributes with the rule and the score of the set that the pairs come from. */
 function movedFrom(set: Element, suffix: string, pairs: readonly Element[]): Element[] {
   const head = copied({ ...set, children: [...childrenOf(set, 'rule')] }, suffix)
   return pairs.length === 0 ? [] : [{ ...head, name: 'meta_attributes', children: [...head.children, ...pairs] }]
 }
 
-/** Options of an operation could stand among its parameters. */
+/** Moves an operation's options from its instance attributes, where Pacemaker 1 allowed them, to its meta-attributes. */
 function withOptions(op: Element, changed: Changed): Element {
   const isOption = ({ attributes: { name = '' } }: Element) =>
     /^(?:name|interval|interval-origin|start-delay|enabled|on-fail|record-pending|role|timeout|requires)$/.test(name)
@@ -100,7 +100,7 @@ function withOptions(op: Element, changed: Changed): Element {
   return { ...op, children }
 }
 
-/** `requires` was an option of operations; that of a start or promotion is now the resource's. */
+/** Moves `requires` from a start or promote operation to the resource, and drops it from other operations. */
 function withRequires(resource: Element, changed: Changed): Element {
   const sets: Element[] = []
   const isIt = (pair: Element) => pair.attributes.name === 'requires'
@@ -121,7 +121,7 @@ function withRequires(resource: Element, changed: Changed): Element {
   return { ...resource, children: [...children, ...sets] }
 }
 
-/** Cluster options that have become defaults: their section and their name there. */
+/** The cluster options that have become defaults, with their new section and name. */
 const defaults = new Map<string, readonly [string, string]>([
   ['default-action-timeout', ['op_defaults', 'timeout']],
   ['default-resource-stickiness', ['rsc_defaults', 'resource-stickiness']],

@@ -11,14 +11,14 @@ export function element(name: string, attributes: Element['attributes'] = {}, ch
   return { name, attributes, children, line: 1, column: 1 }
 }
 
-/** Without comments and text, as all other readers of a CIB expect it. */
+/** Removes comments and text, which the other readers of a CIB do not expect. */
 export function bare(root: Element): Element {
   if (root.children.length === 0) return root
   const children = root.children.filter(isElement).map(bare)
   return root.children.every((one, at) => one === children[at]) ? root : { ...root, children }
 }
 
-/** One element a line, indented as Pacemaker does it. An element with text stays on its line. */
+/** Prints one element per line, indented as in Pacemaker. An element that contains text is not broken into lines. */
 export function printVerbatim(root: Element): string {
   const parts: string[] = []
   function print({ name, attributes, children }: Element, indent: string, end: string): void {
@@ -36,7 +36,7 @@ export function printVerbatim(root: Element): string {
   return parts.join('')
 }
 
-/** With the first child of this name changed, and so on downwards. What is missing on the way is added. */
+/** Changes the element at a path of names, following the first child of each name. Missing elements are created. */
 export function updating(root: Element, names: readonly string[], change: (found: Element) => Element): Element {
   const [name, ...rest] = names
   if (name === undefined) return change(root)

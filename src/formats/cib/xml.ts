@@ -6,20 +6,20 @@ import { PlainHistories, places } from './plain-histories.ts'
 
 export type { Element }
 
-/** More than any real cluster has; what lies beyond is refused before anything is made of it. */
+/** These limits exceed any real cluster. Larger input is refused while it is read. */
 export const limits = { characters: 256 * 1024 * 1024, depth: 64, attributes: 256, elements: 1_500_000 }
 
-/** Of what the parser itself reads, which costs it up to 40 bytes a character: from one tag to the next, and in all. */
+/** Limits on the input of the XML parser, which needs up to 40 bytes per character: between two tags, and in total. */
 const mostParsed = { stretch: 2 * 1024 * 1024, attributes: 8_000_000, besideHistories: 1_500_000 }
 const piece = 65_536
 
-/** Below so many characters the parser is done before the patterns for histories are compiled. */
+/** For a text shorter than this, the parser is faster than compiling the patterns for histories. */
 const worthSkimming = 1_000_000
 
-/** Histories that are known to be well-formed, and become elements when somebody asks. */
+/** Histories that are known to be well-formed, and are converted to elements on first access. */
 const unread = new WeakMap<Element, { readonly text: string; readonly read: () => Iterable<Element> }>()
 
-/** Stops the parser at the first mistake: what follows from a broken element says little. */
+/** Stops the parser at the first error, since later errors are mostly its consequences. */
 class Refusal extends Error {
   readonly code: string
   constructor(code: string, message: string) {
@@ -33,7 +33,7 @@ export function readXml(text: string, file: string, skim = text.length >= worthS
   return readWith(new Reader(text), file, skim)
 }
 
-/** The same with comments and text (`verbatim.ts`). Comments around the root are moved into it. */
+/** Like `readXml`, but keeps comments and text (see `verbatim.ts`). Comments outside the root are moved into it. */
 export function readVerbatim(text: string, file: string): ReadXml {
   return readWith(new Reader(text, true), file, text.length >= worthSkimming)
 }
@@ -62,7 +62,7 @@ class Reader {
   readonly #prolog: Element[] = []
   readonly #open: Element[] = []
   readonly #parsed = { stretch: 0, elements: 0, attributes: 0, ofThisTag: 0, besideHistories: 0 }
-  /** How far the text is read, and how much of that the parser has not seen. */
+  /** The current offset, and the number of characters before it that bypassed the parser. */
   #at = 0
   #skimmed = 0
 
@@ -106,7 +106,7 @@ class Reader {
       this.#parseUpTo(index)
       const depth = this.#open.length
       this.#parseUpTo(index + tag.length)
-      // In a comment the tag opens nothing.
+      // The depth does not change if the tag is inside a comment.
       if (this.#open.length > depth && this.#open.length + 2 <= limits.depth) this.#skim()
     }
     this.#parseUpTo(this.#text.length)
@@ -153,7 +153,7 @@ class Reader {
   }
 
   #attribute(name: string, value: string): void {
-    // Reading a character makes V8 join the pieces that entities and line ends have cut a value into.
+    // Reading a character makes V8 flatten a value that was concatenated at entities and line ends.
     value.charCodeAt(0)
     if (++this.#parsed.ofThisTag > limits.attributes)
       throw new Refusal('CB003', `an element has more than ${limits.attributes} attributes, ${name} among them`)
@@ -185,7 +185,7 @@ function defer(element: Element, text: string, read: () => Iterable<Element>): v
   })
 }
 
-/** The children one by one, so that long histories are never in memory as a whole; maybe none if what is `sought` is not in their text. */
+/** Iterates over the children without keeping deferred histories in memory. It skips these if their text does not match `sought`. */
 export function eachChild(element: Element | undefined, sought?: RegExp): Iterable<Element> {
   const deferred = element && unread.get(element)
   if (!deferred) return element?.children ?? []
@@ -196,7 +196,7 @@ export function childrenOf(element: Element | undefined, name: string): readonly
   return element?.children.filter(child => child.name === name) ?? []
 }
 
-/** The first child of this name, and so on downwards. */
+/** Follows a path of names, taking the first child of each name. */
 export function within(element: Element | undefined, ...names: readonly string[]): Element | undefined {
   return names.reduce<Element | undefined>((at, name) => at?.children.find(child => child.name === name), element)
 }

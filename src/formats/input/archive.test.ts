@@ -81,7 +81,7 @@ test('archives in archives are read, and each limit is named when it is reached'
     expect((await contentsOf([outer], isLog, { ...archiveLimits, ...limit })).gaps.join()).toContain('the limit of')
 })
 
-test('a damaged archive ends in what was read and why the rest was not', async () => {
+test('a damaged archive yields the readable files, and a gap for the rest', async () => {
   const whole = [readFileSync(tar('d.tar', 'report')), readFileSync(tar('d.tar.gz', 'report'))]
   const damage = fc.asyncProperty(fc.constantFrom(...whole), fc.nat(), fc.boolean(), async (bytes, place, cut) => {
     const copy = Buffer.from(cut ? bytes.subarray(0, place % bytes.length) : bytes)
@@ -166,7 +166,7 @@ for (const program of ['zstd', 'lz4'])
     const frame = fc.tuple(fc.nat(15), fc.uint8Array()).map(([variant, data]) => skippableFrame(variant, data))
     let count = 0
     const property = fc.asyncProperty(fc.array(frame, { maxLength: 3 }), async frames => {
-      // What has been unpacked stays in memory under the name of its file.
+      // Decompressed content stays in memory under its file name, so each run needs a new name.
       const file = at(`skippable-${count++}.${program}`)
       writeFileSync(file, Buffer.concat([...frames, packed, ...frames, packed]))
       expect(isArchive(file)).toBe(true)

@@ -20,7 +20,7 @@ export interface Limits {
   readonly allowance: number
   /** Bytes of the wanted members, which are kept gzipped. */
   readonly held: number
-  /** Bytes of the spare members, which are kept as they are. */
+  /** Bytes of the spare members, which are stored unchanged. */
   readonly spare: number
 }
 
@@ -36,18 +36,18 @@ export const archiveLimits: Limits = {
 export interface Contents {
   /** The wanted files that are not empty, sorted. `files.ts` reads them by these names. */
   readonly files: readonly string[]
-  /** What could not be read, and why. What came before it is among `files`. */
+  /** Messages about input that could not be read. The content before each failure is in `files`. */
   readonly gaps: readonly string[]
-  /** The spare files, sorted; `undefined` where there was no room for all. */
+  /** The spare files, sorted; `undefined` if they exceed their limit. */
   readonly spare: readonly string[] | undefined
 }
 
 export interface Keeping {
-  /** Reduces a wanted member to what has to be held of it. */
+  /** Filters the content of a wanted member before it is stored. */
   readonly reduce?: (plain: Pieces) => Pieces
-  /** A packed file that is given by itself is wanted, whatever it is called. */
+  /** Reads a compressed file that is given directly, whatever its name. */
   readonly anyName?: boolean
-  /** Small files that may turn out to be needed, which would take a second pass. */
+  /** Selects small files to keep in case they are needed later, which avoids a second pass. */
   readonly spare?: (name: string) => boolean
 }
 
@@ -58,7 +58,7 @@ const longestLinkChain = 40
 /** tar-stream keeps long names and extended headers in memory, however large they claim to be. */
 const mostBetweenEntries = 8 * 2 ** 20
 
-/** Also a single log that needs a program to unpack it. Saved CIBs are packed with bzip2 as well, so there the name decides. */
+/** Whether a file is a tarball, or one log that needs an external decompressor. Saved CIBs use bzip2 too, so there the name decides. */
 export function isArchive(file: string): boolean {
   if (!statsOf(file)?.isFile()) return false
   const program = unpackerOf(headOf(file, 6))?.[0]
@@ -71,7 +71,7 @@ function isTar(head: Uint8Array): boolean {
   return Buffer.from(head).toString('latin1', 257, 262) === 'ustar'
 }
 
-/** Whether a program has packed one file and no tarball. */
+/** Whether a file needs an external decompressor and is not a tarball. */
 async function isPackedAlone(file: string): Promise<boolean> {
   if (tarName.test(file) || !unpackerOf(headOf(file, 6))) return false
   let head = Buffer.alloc(0)
@@ -102,7 +102,7 @@ export async function contentsOf(
   return { files: [...walk.files].sort(), gaps: walk.gaps, spare: walk.spare && [...walk.spare].sort() }
 }
 
-/** Of tar-stream, which has no types. */
+/** The entry header of tar-stream, which ships no types. */
 interface Header {
   readonly name: string
   /** `null` for a type that tar-stream does not know, such as a sparse file in the old GNU format. */
@@ -124,7 +124,7 @@ function isRegular({ type, pax }: Header): boolean {
   return (type === 'file' || type === 'contiguous-file') && sparseKeys.every(key => pax?.[key] === undefined)
 }
 
-/** A name is only a label, and may not pose as a file outside the archive. */
+/** Names a member under its archive. The name is normalised, so that it cannot pose as a file outside the archive. */
 function labelOf(archive: string, name: string): string {
   return `${archive}${path.posix.join('/', name.slice(0, 1_000).replace(/\p{Cc}/gu, '?'))}`
 }
@@ -279,7 +279,7 @@ class Walk {
     } else this.#links.set(label, target)
   }
 
-  /** A member that is damaged is skipped to its end, so that those behind it are read. */
+  /** Reads a member. A damaged one is skipped to its end, so that the following members are still read. */
   async #member(label: string, entry: Entry, read: (pieces: Pieces) => Promise<void>): Promise<void> {
     const rest = entry[Symbol.asyncIterator]()
     let last: Promise<IteratorResult<Uint8Array>> | undefined
@@ -294,7 +294,7 @@ class Walk {
     for (let piece = await last; !piece?.done; ) piece = await rest.next()
   }
 
-  /** Takes room for a spare file. Without room for all, none is of use. */
+  /** Reserves memory for a spare file. At the limit all spare files are dropped, since an incomplete set is useless. */
   #spares(name: string, size: number): boolean {
     if (!this.spare || !this.#keeping.spare?.(name)) return false
     this.#used.spare += size + name.length + 500
@@ -307,7 +307,7 @@ class Walk {
   async #holdAsItIs(name: string, pieces: Pieces): Promise<void> {
     const all: Uint8Array[] = []
     for await (const piece of pieces) all.push(piece)
-    // A copy, since a small buffer is a view of a pool that it would keep in memory.
+    // Copy it, since a small buffer is a view that would keep its whole pool in memory.
     held.set(name, [new Uint8Array(Buffer.concat(all))])
     this.spare?.add(name)
   }
@@ -317,7 +317,7 @@ class Walk {
     let failure: unknown
     let cost = 0
     const plain = this.#counted(pieces)
-    // What precedes damage or a limit is kept as a whole gzip stream.
+    // The data before an error or a limit is stored as a complete gzip stream.
     const upToFailure = async function* () {
       try {
         for await (const piece of plain) {

@@ -1,14 +1,14 @@
 import { withoutEscapes } from '../ansi.ts'
 
-/** What a text is written in, by how it begins. */
+/** The encoding of a text, as detected from its first bytes. */
 type Encoding = 'utf-16le' | 'utf-16be' | 'bytes'
 
-/** The lines of a larger piece would live long enough to reach the collector's old generation. */
+/** The lines of a larger chunk would live long enough to reach the garbage collector's old generation. */
 const mostAtOnce = 2 ** 15
 
 /**
- * The bytes of a text with a line feed at the end of each line. PowerShell and Notepad save UTF-16, old editors end lines with
- * a carriage return alone. Other encodings pass as they are: what corosync writes is ASCII in all of them.
+ * Normalises a text to bytes with a line feed after each line. PowerShell and Notepad save UTF-16, and old editors end lines with a
+ * carriage return alone. Other encodings are unchanged, since corosync's output is ASCII in all of them.
  */
 export async function* decoded(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let encoding: Encoding | undefined
@@ -19,20 +19,20 @@ export async function* decoded(pieces: AsyncIterable<Uint8Array>): AsyncGenerato
     encoding ??= encodingOf(piece)
     if (encoding !== 'bytes') decoder ??= new TextDecoder(encoding)
     const plain = decoder ? Buffer.from(decoder.decode(piece, { stream: true })) : piece
-    // By the first piece that has either.
+    // The first chunk with a line end determines the convention.
     if (returns === undefined && (plain.includes(13) || plain.includes(10))) returns = !plain.includes(10)
     const bytes = returns ? plain.map(byte => (byte === 13 ? 10 : byte)) : plain
     for (let at = 0; at < bytes.length; at += mostAtOnce) yield bytes.subarray(at, at + mostAtOnce)
   }
 }
 
-/** A whole text, without the mark that some editors put before it. */
+/** Decodes a whole text, and removes its byte order mark. */
 export function textIn(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes)
   return new TextDecoder(encoding === 'bytes' ? 'utf-8' : encoding).decode(bytes)
 }
 
-/** The same for the output of a program, which may have colours. */
+/** Decodes the output of a program, and removes its terminal escape sequences. */
 export function outputIn(bytes: Uint8Array): string {
   return withoutEscapes(textIn(bytes))
 }

@@ -7,10 +7,10 @@ import type { RatioLimit } from './ratio.ts'
 
 export type Pieces = AsyncIterable<Uint8Array>
 
-/** Each piece costs a round trip to another thread. */
+/** Chunks are large, since each costs a round trip to another thread. */
 export const pieceBytes: number = 2 ** 18
 
-/** The program that unpacks what begins like this, as tar calls it: our libraries for these formats neither stream nor stop at a limit. */
+/** Returns the command that decompresses data with this magic number. Our libraries for these formats neither stream nor take a limit. */
 export function unpackerOf(head: Uint8Array): readonly [string, ...string[]] | undefined {
   const magic = Buffer.from(head.subarray(0, 6)).toString('hex')
   if (magic === 'fd377a585a00') return ['xz', '-dc', '--memlimit-decompress=128MiB']
@@ -48,7 +48,10 @@ async function firstBytes(rest: AsyncIterator<Uint8Array>): Promise<Buffer> {
   return head
 }
 
-/** What gzip, bzip2, xz, zstd or lz4 has packed, and other bytes as they are. Throws after the last good piece at damage or the limit. */
+/**
+ * Decompresses gzip, bzip2, xz, zstd and lz4, and passes other data through. On damage or at the limit, it throws after the last good
+ * chunk.
+ */
 export async function* decompressed(pieces: Pieces, limit: RatioLimit): AsyncGenerator<Uint8Array> {
   const rest = pieces[Symbol.asyncIterator]()
   const head = await firstBytes(rest)
@@ -72,7 +75,7 @@ async function* through([program, ...options]: readonly [string, ...string[]], p
     child.on('error', () => done(`it is packed with ${program}, which is not installed`))
     child.on('close', code => done(code === 0 ? undefined : `${program} cannot unpack it: it is damaged or cut off`))
   })
-  // Input that breaks off makes the program fail.
+  // Truncated input makes the program fail, which is reported below.
   pipeline(Readable.from(pieces), child.stdin).catch(() => {})
   try {
     yield* child.stdout as Pieces

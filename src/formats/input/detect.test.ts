@@ -30,7 +30,7 @@ test.each([
   else expect(found).toBeUndefined()
 })
 
-test('a text that corosync cannot read says how it is written', () => {
+test('a text that corosync cannot read is described by its encoding', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-kind-'))
   const kindOf = (content: string | Buffer) => {
     writeFileSync(path.join(folder, 'x.conf'), content)

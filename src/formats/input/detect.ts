@@ -10,7 +10,8 @@ import { encodingOf, outputIn, textIn } from './decoded.ts'
 import { headOf, isPipe, plainHeadOf, statsOf } from './files.ts'
 import { plainLine } from './plain-line.ts'
 
-// Detection never fails on a file that is missing or damaged: the reader of its likely format reports that.
+// Detects the kind of an input file. `files` reads files, `archive` walks tarballs and folders, and `decompressed` and `decoded` produce
+// their text. Detection never fails on a missing or damaged file: the reader of its likely format reports that.
 
 export type TargetKind = 'model' | 'spec' | 'cib' | 'booth' | 'corosync'
 export type RecordingKind = 'capture' | 'log' | 'trace'
@@ -23,10 +24,10 @@ const cibName = /\.(xml|bz2|gz|crm|pcs)$/i
 const corosyncTag = /\[(MAIN|TOTEM|QUORUM|SYNC|KNET|VOTEQ|SERV|QB|CFG|CPG|WD)\s*\]|corosync\[\d+\]/
 /** The prefix that syslog and the journal give to a line of any program. */
 const syslog = new RegExp(`^${logTime} \\S+ [^\\s:]+: `)
-/** All that journalctl prints when no entry matches, with its hint on permissions. */
+/** The lines that journalctl prints when no entry matches, including its hint on permissions. */
 const emptyJournal = /^(?:-- .* --|No journal files were .*|Hint: .*| {6}\S.*)?$/
 
-/** What an argument of `muster check` names. The content of a file decides, and its name where there is no content. */
+/** Classifies an argument of `muster check`, by the content of the file or else by its name. */
 export function targetKind(target: string): TargetKind {
   if (/\.mu$/i.test(target)) return 'spec'
   if (isCib(target)) return 'cib'
@@ -36,13 +37,13 @@ export function targetKind(target: string): TargetKind {
   return isBooth(target) ? 'booth' : 'corosync'
 }
 
-/** What a file given to `muster conform` or `muster show` holds. */
+/** Classifies a file given to `muster conform` or `muster show`. */
 export function recordingKind(file: string): RecordingKind {
   if (isCapture(headOf(file, captureHead))) return 'capture'
   return isLog(plainHeadOf(file, inspected.log)) ? 'log' : 'trace'
 }
 
-/** What a file is instead, if it cannot be a corosync.conf or booth.conf. Completes "FILE is …". */
+/** Describes a file that cannot be a corosync.conf or booth.conf. The result completes "FILE is …". */
 export function notConfiguration(file: string): string | undefined {
   if (isBlank(file)) return 'empty'
   const bytes = peek(file, inspected.any)
@@ -60,7 +61,7 @@ export function notConfiguration(file: string): string | undefined {
   return bytes.includes(0) ? 'not a text file' : undefined
 }
 
-/** What a file is instead, if it cannot even be a damaged trace. Completes "FILE is …". */
+/** Describes a file that cannot even be a damaged trace. The result completes "FILE is …". */
 export function notTrace(file: string): string | undefined {
   if (isBlank(file)) return 'empty'
   const text = withoutEscapes(peek(file, inspected.any).toString('latin1'))
@@ -77,7 +78,7 @@ export function notTrace(file: string): string | undefined {
 const noLog =
   'not a log, a packet capture or a trace: no line at its start is recognised. Give log lines as they were written, with time and program'
 
-/** Whether `muster check` would tell of a status output in a log. */
+/** Whether a file, such as a log, contains a status output that `muster check` would read. */
 export function hasStatus(file: string): boolean {
   const text = outputIn(peek(file, inspected.cib))
   return isMembership(file) || (/^[>\s*]{0,20}(?:Current DC: |Online: \[)/m.test(text) && isCib(file))
@@ -91,7 +92,7 @@ export function hasLogLines(file: string): boolean {
     .some(line => timeIn(line) !== undefined && (logLine(line) !== undefined || isDaemonLine(line)))
 }
 
-/** What a file is that only `muster conform` takes. Completes "FILE is …". */
+/** Describes a file that only `muster conform` takes. The result completes "FILE is …". */
 export function forConform(file: string): string | undefined {
   if (isPipe(file) || isCib(file)) return undefined
   const head = plainHeadOf(file, inspected.log)
@@ -102,7 +103,7 @@ export function forConform(file: string): string | undefined {
   return corosyncTag.test(text) ? 'a corosync log' : 'a log'
 }
 
-/** The same for `muster check`, of texts that are neither XML nor a corosync.conf. */
+/** Describes a file that only `muster check` takes, other than a CIB in XML or a corosync.conf. */
 function forCheck(file: string): string | undefined {
   const text = outputIn(peek(file, inspected.cib))
   if (looksLikeMembership(text)) return 'a status of corosync'
@@ -114,11 +115,11 @@ function forCheck(file: string): string | undefined {
   return isBooth(file) && /^\s*(?:site|arbitrator)\s*=/m.test(text) ? 'a booth.conf' : undefined
 }
 
-/** Whether a file has a status or a part of one, and no cluster of Pacemaker to explore. */
+/** Whether a file has a status or a part of one, but no Pacemaker cluster to explore. */
 export function isMembership(file: string): boolean {
   const text = outputIn(peek(file, inspected.cib))
   const part = looksLikeStatusPart(text) && (/ debug-\w+ /.test(text) || !isLog(Buffer.from(text)))
-  // The command that printed it shows no cluster either.
+  // Ignore the command that printed the status, which would look like a configuration.
   const output = text
     .replace(/^[>\s]{0,20}Operation \S+ for .*/gm, '')
     .replace(/\b(?:pcs|crm) (?:status|resource debug-\w+|stonith (?:history|status))\b.*/g, '')

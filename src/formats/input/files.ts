@@ -29,7 +29,7 @@ export function bytesOf(file: string, most: number): Uint8Array {
     const stats = fstatSync(open)
     const tooLarge = new Error(`it is larger than ${most / 2 ** 20} MiB`)
     if (stats.size > most) throw tooLarge
-    // The system gives memory only for what is written.
+    // The operating system commits only the pages that are written.
     const bytes = Buffer.allocUnsafe((stats.isFile() && stats.size > 0 ? stats.size : most) + 1)
     for (let size = 0; size <= most; ) {
       const read = readSync(open, bytes, size, bytes.length - size, null)
@@ -42,7 +42,7 @@ export function bytesOf(file: string, most: number): Uint8Array {
   }
 }
 
-/** The first bytes of a file, fewer when it is shorter; none when it cannot be read. */
+/** Returns the first bytes of a file, or none if it cannot be read. */
 export function headOf(file: string, bytes: number): Uint8Array {
   const member = held.get(file)
   if (member) return memberHead(member, bytes)
@@ -68,7 +68,7 @@ function memberHead(member: readonly Uint8Array[], bytes: number): Uint8Array {
   }
 }
 
-/** The same of what is packed in it, where it is gzipped. */
+/** Like `headOf`, but decompresses a gzipped file. */
 export function plainHeadOf(file: string, bytes: number): Uint8Array {
   const head = headOf(file, bytes)
   if (!isGzip(head)) return head
@@ -84,7 +84,7 @@ export function streamOf(file: string): Readable {
   return createReadStream(file, { highWaterMark: pieceBytes })
 }
 
-/** A file piece by piece, unpacked. Throws at the limit of the ratio, which a held member has already passed. */
+/** Streams a file, and decompresses gzip. Throws at the limit of the compression ratio, which archive members have already passed. */
 export function piecesOf(file: string): AsyncIterable<Uint8Array> {
   const member = held.get(file)
   const stream: Readable = member ? Readable.from(member) : streamOf(file)
@@ -98,8 +98,8 @@ export function piecesOf(file: string): AsyncIterable<Uint8Array> {
 }
 
 /**
- * Files that can be read more than once: `-` and what comes through a pipe are kept in a folder until the work is done.
- * `names` has what the user calls them.
+ * Makes all inputs readable more than once: standard input and pipes are copied to a temporary folder until `work` ends. `nameOf` maps a
+ * copy to the name that the user gave.
  */
 export async function withFiles<T>(
   files: readonly string[],
@@ -131,7 +131,7 @@ export function isPipe(file: string): boolean {
   return stats !== undefined && (stats.isFIFO() || stats.isCharacterDevice())
 }
 
-/** Nothing where there is no such file, as for a member of an archive. */
+/** Returns undefined if there is no such file, as for a member of an archive. */
 export function statsOf(file: string): Stats | undefined {
   try {
     return statSync(file, { throwIfNoEntry: false })

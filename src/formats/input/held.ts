@@ -1,5 +1,5 @@
 /**
- * Members of archives, by a name that begins with the archive's: gzipped, or in one piece as they were. They are read like files,
- * and never written to disk.
+ * The archive members in memory, gzipped or unchanged, under names that begin with that of their archive. They are read like files, and
+ * never written to disk.
  */
 export const held: Map<string, readonly Uint8Array[]> = new Map()

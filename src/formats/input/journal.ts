@@ -1,6 +1,6 @@
 import { withoutEscapes } from '../ansi.ts'
 
-/** Fields of `journalctl -o json` that say what the other forms of the journal say. */
+/** The fields of `journalctl -o json` that the journal's text formats also show. */
 interface Entry {
   readonly MESSAGE?: unknown
   readonly _HOSTNAME?: unknown
@@ -10,7 +10,7 @@ interface Entry {
   readonly __REALTIME_TIMESTAMP?: unknown
 }
 
-/** A line of `journalctl -o json` in the form of `journalctl -o short-iso-precise`; `undefined` when it is none. */
+/** Converts a line of `journalctl -o json` to the form of `-o short-iso-precise`. Returns undefined for any other line. */
 export function fromJournal(line: string): string | undefined {
   if (!line.startsWith('{') || !line.includes('"MESSAGE"')) return undefined
   let entry: Entry
@@ -27,7 +27,7 @@ export function fromJournal(line: string): string | undefined {
   return `${time.toISOString()} ${String(entry._HOSTNAME ?? '-')} ${program}[${String(entry._PID ?? 0)}]: ${text}`
 }
 
-/** What is no UTF-8, or has characters that cannot be printed, is a list of bytes. */
+/** The journal encodes a message as a list of bytes if it is not UTF-8 or has unprintable characters. */
 function messageOf(message: unknown): string | undefined {
   if (typeof message === 'string') return message.replaceAll('\n', ' ')
   if (!Array.isArray(message)) return undefined

@@ -4,7 +4,7 @@ import { fromJournal } from './journal.ts'
 
 const timeBehind = / {3,}(\d\d:\d\d:\d\d)\s*$/
 
-/** As it was before it went through a terminal, the journal's JSON, a page in Markdown, or a web browser. */
+/** Restores a log line that was changed by a terminal, the journal's JSON, Markdown or a web browser. */
 export function plainLine(line: string): string {
   const uncoloured = withoutEscapes(line)
   let text = fromJournal(uncoloured) ?? uncoloured

@@ -1,17 +1,17 @@
 import { readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 
-/** Inputs that Pacemaker's scheduler saved, and logs that may tell of them. */
+/** The pe-input files that Pacemaker's scheduler saved, and the logs that may mention them. */
 export interface Series {
   readonly inputs: readonly string[]
   readonly logs: readonly string[]
 }
 
-/** A report of a cluster has the same lines in several logs: the first kind that it has is read. */
+/** A cluster report has the same lines in several logs, so only the first of these kinds that it contains is read. */
 const logNames = [/^pacemaker\.log/, /^(?:ha-log\.txt|cluster-log\.txt|journal\.log|messages|syslog)/, /^corosync\.log/]
 const deepest = 6
 
-/** Nothing where the arguments, and the folders among them, have no input. */
+/** Returns undefined if neither the arguments nor the folders among them contain a pe-input file. */
 export function seriesIn(given: readonly string[]): Series | undefined {
   const folders = given.filter(one => statSync(one, { throwIfNoEntry: false })?.isDirectory())
   const files = given.filter(one => !folders.includes(one))
@@ -32,7 +32,7 @@ function filesIn(folder: string, depth: number): readonly string[] {
   })
 }
 
-/** Reports have pictures of an input under its name. */
+/** Excludes the drawings that reports store under the name of a pe-input file. */
 export function isSavedInput(file: string): boolean {
   return inputName(file) !== undefined && !/\.(?:dot|png|svg)$/.test(file)
 }

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 
-/** What a file of a crm_report, `crm report` or sosreport is good for. */
+/** The kinds of file that Muster reads from a crm_report, `crm report` or sosreport. */
 export type SupportKind = 'log' | 'status' | 'cib' | 'corosync' | 'sbd'
 
 const rotated = String.raw`(?:[.-]\d[\d-]*)?(?:\.(?:gz|bz2|xz|zstd?|lz4))?`
-/** As people name the logs that they gather from several nodes. */
+/** The node name with which operators often prefix the logs that they collect. */
 const ofNode = String.raw`[\w.-]{1,80}[_.-]`
 const logs = String.raw`${ofNode}(?:pacemaker|corosync)\.log|(?:pacemaker|muster|corosync|journal(?:_\w+)?|sbd|booth|corosync-q\w+|daemon|kern)\.log|messages|syslog|(?:ha|cluster)-log\.txt`
 
@@ -25,7 +25,7 @@ const kinds: readonly (readonly [SupportKind, RegExp])[] = [
   ['sbd', /^sbd$/],
 ]
 
-/** By its path within the report. Settings of logrotate, programs and the logs of containers have such names too. */
+/** Classifies a file by its path in the report. Logrotate settings, programs and container logs with the same names are excluded. */
 export function supportKind(name: string): SupportKind | undefined {
   const parts = name.split(/[\\/]/)
   const kind = kinds.find(([, pattern]) => pattern.test(parts.at(-1) ?? ''))?.[0]

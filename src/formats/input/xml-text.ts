@@ -8,14 +8,14 @@ const declaration = /^(<\?xml\s[^>]*?encoding\s*=\s*)(["'](?:iso[-_]?8859-1|lati
 /** 0x80 to 0x9f of windows-1252. Some releases of Node decode that encoding as ISO-8859-1. */
 const windows = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
 
-/** A whole text, in the encoding that its XML declaration names. Throws with line and column where it cannot be `exact`. */
+/** Decodes a text in the encoding of its XML declaration. With `exact`, invalid UTF-8 throws an error with line and column. */
 export function xmlTextIn(given: Uint8Array, fidelity: Fidelity): string {
   if (encodingOf(given) !== 'bytes') return textIn(given)
   const bytes = Buffer.from(given.buffer, given.byteOffset, given.length)
   const [declared, before, name = '', isWindows] = declaration.exec(bytes.toString('latin1', 0, 200)) ?? []
   if (declared !== undefined) {
     const rest = bytes.toString('latin1', declared.length)
-    // It is UTF-8 wherever it is written again. The padding keeps the columns.
+    // The text will be written as UTF-8, so the declaration is changed. The padding preserves the columns.
     const head = `${before}${'"UTF-8"'.padEnd(name.length)}`
     return head + (isWindows ? rest.replace(/[\x80-\x9f]/g, one => windows.charAt(one.charCodeAt(0) - 0x80)) : rest)
   }

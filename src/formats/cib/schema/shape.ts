@@ -1,11 +1,11 @@
 import type { Element } from '../element.ts'
 import { text, type ValueType } from './values.ts'
 
-/** What an element may and must have. */
+/** The attributes and children that the schema allows and requires for an element. */
 export interface Shape {
   readonly attributes: ReadonlyMap<string, ValueType>
   readonly children: ReadonlyMap<string, ShapeOf>
-  /** Of each choice, the element must fit one form. */
+  /** The element must match one form of each choice. */
   readonly choices: readonly (readonly Form[])[]
   /** Children that may occur only once. */
   readonly single: readonly string[]
@@ -13,7 +13,7 @@ export interface Shape {
   readonly order: readonly string[]
   /** Its content is not checked. */
   readonly opaque: boolean
-  /** Any further mistake, as the rest of a sentence that begins with the element. */
+  /** Returns any further violation, as the rest of a sentence that begins with the element. */
   readonly check: ((element: Element) => string | undefined) | undefined
 }
 
@@ -32,7 +32,7 @@ export interface ShapeDefinition {
   /** The attributes that take any text. */
   readonly texts?: string
   readonly children?: Readonly<Record<string, ShapeOf>>
-  /** Each is a choice such as `rsc role? | <resource_set>`, in which `?` marks what is optional. */
+  /** Each is a choice such as `rsc role? | <resource_set>`, in which `?` marks an optional name. */
   readonly needs?: readonly string[]
   readonly single?: string
   readonly order?: string

@@ -27,7 +27,7 @@ export function schemaErrors(root: Element, previous?: Element): readonly Schema
   return errors.length === 0 && previous ? lostSections(root, previous) : errors
 }
 
-/** The upgrade from Pacemaker 1 also disposes of its `cluster-infrastructure`, which nothing here reads. */
+/** Upgrades a CIB of Pacemaker 1, and drops its `cluster-infrastructure`, as Pacemaker's upgrade does. */
 function current(root: Element): Element {
   const newer = upgraded(root)
   if (newer === root || !within(newer, 'configuration', 'crm_config')) return newer

@@ -4,7 +4,7 @@ import { cibShape } from './elements.ts'
 import type { Form, Shape } from './shape.ts'
 import { id, listed, reference } from './values.ts'
 
-/** Something that the schema forbids. */
+/** A violation of the schema. */
 export interface Violation {
   readonly at: Element
   readonly message: string
@@ -29,7 +29,7 @@ const longestQuoted = 80
 export function findViolations(root: Element, report: Report): void {
   const ids = new Set<string>()
   const references: Reference[] = []
-  // Later schemas let a tag name anything.
+  // Schemas after 3.2 allow a tag to name an id that does not exist.
   const tagsRefer = /^pacemaker-3\.[0-2]$/.test(root.attributes['validate-with'] ?? '')
   let open = true
 
@@ -102,7 +102,7 @@ export function findViolations(root: Element, report: Report): void {
 
 const none: readonly string[] = []
 
-/** Why the element fits none of the forms, measured against the form of which it has the most. */
+/** Explains why the element matches none of the forms, relative to the form that it matches best. */
 function misfits(element: Element, forms: readonly Form[]): readonly string[] {
   const has = (name: string): boolean =>
     name.startsWith('<')
