@@ -15,7 +15,7 @@ const protocols = [
   ...['Two', 'TwoCrash', 'Majority3', 'Majority5', 'TieBreakerGuard', 'LowestMoves'],
 ]
 
-interface Found {
+interface SearchResult {
   readonly model: string
   readonly verdict: string
   readonly distinct: number
@@ -53,14 +53,14 @@ function compareWithSpin(write: (line: string) => void): string[] {
     '| model | by | distinct | generated | CPU s | bytes per state | times SPIN |',
     '|---|---|---|---|---|---|---|',
   ]
-  const tell = (line: string) => {
+  const addRow = (line: string) => {
     write(line)
     table.push(line)
   }
   for (const name of compared) {
     const by = name === large ? spins.slice(1) : spins
     const pans = missing ? [] : by.map(([by, flags]) => [by, verifier(references[name] as string, flags)] as const)
-    const ours = new Map<string, Found[]>()
+    const ours = new Map<string, SearchResult[]>()
     const theirs = new Map<string, SpinRun[]>()
     for (let i = 0; i < runs; i++) {
       for (const [by, flags] of engines) push(ours, by, check(name, flags))
@@ -70,9 +70,9 @@ function compareWithSpin(write: (line: string) => void): string[] {
     const plain = theirs.get((by[0] as (typeof spins)[number])[0])
     const spin = plain && median(plain.map(one => one.cpuSeconds))
     for (const [by, found] of ours) {
-      const [first] = found as [Found, ...Found[]]
+      const [first] = found as [SearchResult, ...SearchResult[]]
       const seconds = median(found.map(one => one.cpuSeconds))
-      tell(
+      addRow(
         row(
           name,
           by,
@@ -87,7 +87,7 @@ function compareWithSpin(write: (line: string) => void): string[] {
     for (const [by, found] of theirs) {
       const [first] = found as [SpinRun, ...SpinRun[]]
       const seconds = median(found.map(one => one.cpuSeconds))
-      tell(row(name, by, first.distinct, first.transitions, seconds, first.bytes, ((spin ?? 0) / seconds).toFixed(1)))
+      addRow(row(name, by, first.distinct, first.transitions, seconds, first.bytes, ((spin ?? 0) / seconds).toFixed(1)))
     }
   }
   return table
@@ -114,21 +114,21 @@ async function measureProtocols(write: (line: string) => void): Promise<string[]
   ]
   for (const name of protocols.filter(one => known.has(one))) {
     const found = [...Array(runs)].map(() => check(name, []))
-    const [first] = found as [Found, ...Found[]]
+    const [first] = found as [SearchResult, ...SearchResult[]]
     const seconds = Math.max(0.001, median(found.map(one => one.cpuSeconds)))
     const rate = (n: number) => count(Math.round(n / seconds / 1000) * 1000)
     // In a world with views one action runs many steps, so the share of cached steps can come out negative, and is then omitted.
     const share = 1 - first.reducerRuns / first.generated
-    const remembered = share < 0 ? '' : `${(share * 100).toFixed(first.generated > 100_000 ? 2 : 1)} %`
+    const cached = share < 0 ? '' : `${(share * 100).toFixed(first.generated > 100_000 ? 2 : 1)} %`
     const bytes = first.distinct > 10_000 ? (first.bytes / first.distinct).toFixed(0) : ''
-    const line = `| \`${name}\` | ${count(first.distinct)} | ${seconds.toFixed(2)} | ${rate(first.generated)} | ${rate(first.distinct)} | ${remembered} | ${bytes} |`
+    const line = `| \`${name}\` | ${count(first.distinct)} | ${seconds.toFixed(2)} | ${rate(first.generated)} | ${rate(first.distinct)} | ${cached} | ${bytes} |`
     write(line)
     table.push(line)
   }
   return table
 }
 
-function check(model: string, flags: readonly string[]): Found {
+function check(model: string, flags: readonly string[]): SearchResult {
   const main = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   let out: string
   try {
@@ -139,7 +139,7 @@ function check(model: string, flags: readonly string[]): Found {
   } catch (error) {
     out = (error as { stdout: string }).stdout // A violated model exits with 1.
   }
-  return (JSON.parse(out) as { models: [Found] }).models[0]
+  return (JSON.parse(out) as { models: [SearchResult] }).models[0]
 }
 
 function push<T>(map: Map<string, T[]>, name: string, value: T): void {

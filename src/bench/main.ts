@@ -102,11 +102,11 @@ function votequorumSteps(machine: AnyMachine, rounds: number): number {
     ...[1, 2, 3].map(from => signal({ kind: 'Deliver', payload: info(from), from })),
   ]
   let state = machine.step(context, machine.initial(context), { kind: 'start' }).state
-  const turn = (times: number) => {
+  const repeat = (times: number) => {
     for (let i = 0; i < times; i++) for (const input of inputs) state = machine.step(context, state, input).state
   }
-  turn(2000)
-  return (rounds * inputs.length) / cpu(() => turn(rounds))
+  repeat(2000)
+  return (rounds * inputs.length) / cpu(() => repeat(rounds))
 }
 
 /** Feeds the decoder a million random and mutated datagrams. */
@@ -114,11 +114,11 @@ async function codec(): Promise<void> {
   const { program } = await loadSpecs()
   if (!program) throw new Error('the specs have errors')
   const one = evsCodec((await linkMachines(program))('Evs'))
-  let told = ''
+  let summary = ''
   const seconds = cpu(() => {
-    told = JSON.stringify(fuzzCodec(one, 1_000_000, 1))
+    summary = JSON.stringify(fuzzCodec(one, 1_000_000, 1))
   })
-  line('a million random and mutated datagrams, seed 1', `${seconds.toFixed(1)} s, ${told.slice(0, 400)}`)
+  line('a million random and mutated datagrams, seed 1', `${seconds.toFixed(1)} s, ${summary.slice(0, 400)}`)
 }
 
 /** Checks the largest capture of the corpus ten times. */

@@ -5,7 +5,7 @@ import { median, writeFigures } from './figures.ts'
 
 /** The first model soon has all its steps cached, and is the basis of the estimate. The second meets uncached steps to the end. */
 const models = ['Raft3300', 'Evs2Split'] as const
-const ways = [
+const variants = [
   { by: 'one process', ranks: 0, workers: 1 },
   { by: '1 rank', ranks: 1, workers: 1 },
   { by: '2 workers', ranks: 0, workers: 2 },
@@ -13,10 +13,10 @@ const ways = [
   { by: '4 workers', ranks: 0, workers: 4 },
   { by: '4 ranks', ranks: 4, workers: 1 },
 ] as const
-type Way = (typeof ways)[number]
+type Variant = (typeof variants)[number]
 
 /** The variants alternate in rounds. No round starts that would end after the time limit. */
-const most = { turns: 3, seconds: 170 } as const
+const limits = { turns: 3, seconds: 170 } as const
 
 /** The machine that the estimate assumes: memory in bytes, network in bytes per second, and seconds per message. */
 const machine = { ranks: 8, memory: 64e9, network: 10e9 / 8, message: 10e-6 } as const
@@ -30,14 +30,14 @@ type Figures = Record<'distinct' | 'wall' | 'cpu' | 'memory' | 'sent', number>
 export async function benchMpi(write: (line: string) => void): Promise<void> {
   const missing = missingForMpi()
   if (missing) return write(`skipped: ${missing}`)
-  const rows = models.flatMap(model => ways.map(way => ({ model, way, runs: [] as Figures[] })))
+  const rows = models.flatMap(model => variants.map(way => ({ model, way, runs: [] as Figures[] })))
   const begun = performance.now()
-  for (let turn = 1; turn <= most.turns; turn++) {
+  for (let round = 1; round <= limits.turns; round++) {
     for (const { model, way, runs } of rows) runs.push(await measured(model, way))
-    if ((secondsSince(begun) / turn) * (turn + 1) > most.seconds) break
+    if ((secondsSince(begun) / round) * (round + 1) > limits.seconds) break
   }
-  const of = (model: string, by: Way['by']) =>
-    middle(rows.find(one => one.model === model && one.way.by === by)?.runs ?? [])
+  const of = (model: string, by: Variant['by']) =>
+    medianFigures(rows.find(one => one.model === model && one.way.by === by)?.runs ?? [])
   const lines = [
     '| model | by | wall s | times one process | CPU s | times one process | memory, bytes per state | sent, bytes per state |',
     '|---|---|---|---|---|---|---|---|',
@@ -49,7 +49,7 @@ export async function benchMpi(write: (line: string) => void): Promise<void> {
   writeFigures('mpi', lines)
 }
 
-async function measured(model: string, { ranks, workers }: Way): Promise<Figures> {
+async function measured(model: string, { ranks, workers }: Variant): Promise<Figures> {
   const begun = performance.now()
   const { code, stdout, stderr } = await muster(['check', model, '--expect', '--json', '--workers', `${workers}`], {
     ranks,
@@ -61,11 +61,11 @@ async function measured(model: string, { ranks, workers }: Way): Promise<Figures
   return { distinct, wall: secondsSince(begun), cpu, memory: memory / distinct, sent: sent / distinct }
 }
 
-function middle(runs: readonly Figures[]): Figures {
+function medianFigures(runs: readonly Figures[]): Figures {
   return { ...(runs[0] as Figures), wall: median(runs.map(one => one.wall)), cpu: median(runs.map(one => one.cpu)) }
 }
 
-function row(model: string, { by }: Way, { wall, cpu, memory, sent }: Figures, alone: Figures): string {
+function row(model: string, { by }: Variant, { wall, cpu, memory, sent }: Figures, alone: Figures): string {
   const times = [wall, wall / alone.wall, cpu, cpu / alone.cpu].map(one => one.toFixed(2))
   return `| \`${model}\` | ${by} | ${times.join(' | ')} | ${memory.toFixed(0)} | ${sent ? sent.toFixed(0) : ''} |`
 }

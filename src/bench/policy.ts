@@ -14,7 +14,7 @@ const sizes = [
 ] as const
 
 /** crm_simulate is too slow to run on more primitives than this. */
-const mostBeside = 5000
+const maxCompared = 5000
 
 /** Compares the processes of `muster policy` and `crm_simulate -R`, on CIBs from the generator of the scheduler's corpus. */
 export async function benchPolicy(line: (what: string, value: string) => void): Promise<void> {
@@ -33,7 +33,7 @@ export async function benchPolicy(line: (what: string, value: string) => void): 
       for (const [nodes, primitives, state] of sizes) {
         generate(generator, { nodes, primitives, state, mix }, file)
         const ours = timed(process.execPath, muster, 'policy', file)
-        const theirs = primitives <= mostBeside ? timed('crm_simulate', '-R', '-x', file) : undefined
+        const theirs = primitives <= maxCompared ? timed('crm_simulate', '-R', '-x', file) : undefined
         const ratio = theirs && { clock: theirs.clock / ours.clock, cpu: theirs.cpu / ours.cpu }
         line(`${nodes} × ${primitives}, ${state}, ${mix}`, columns(...[ours, theirs, ratio].map(shown)))
       }

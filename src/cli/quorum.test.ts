@@ -37,17 +37,17 @@ function start(id: number): Running {
     stdio: ['ignore', 'ignore', 'pipe'],
   })
   const gone = new Promise<number>(resolve => child.on('close', code => resolve(code ?? 1)))
-  let said = ''
+  let stderr = ''
   const url = new Promise<string>(resolve => {
     child.stderr.setEncoding('utf8').on('data', more => {
-      said += more
-      const found = /metrics at (http:[^"]*)/.exec(said)?.[1]
+      stderr += more
+      const found = /metrics at (http:[^"]*)/.exec(stderr)?.[1]
       if (found) resolve(found)
     })
   })
   return {
     url,
-    log: () => said,
+    log: () => stderr,
     stop: () => {
       child.kill('SIGTERM')
       return gone
@@ -178,8 +178,8 @@ describe('muster reload', () => {
       stderr: expect.stringContaining('CF021'),
     })
     expect(await asked(1)).toMatchObject({ totalVotes: 4, expectedVotes: 6 })
-    const told = readFileSync(`${stateOf(1)}.jsonl`, 'utf8').match(/"kind":"Reload".*?"succeeded":(true|false)/g)
-    expect(told?.map(one => one.endsWith('true'))).toEqual([true, false, false, false])
+    const reloads = readFileSync(`${stateOf(1)}.jsonl`, 'utf8').match(/"kind":"Reload".*?"succeeded":(true|false)/g)
+    expect(reloads?.map(one => one.endsWith('true'))).toEqual([true, false, false, false])
     writeFileSync(file, good.replace('wait_for_all: 0', '').replace(/quorum \{/, 'quorum {\n  wait_for_all: 1'))
     expect((await muster('reload', '--state', stateOf(1))).status).toBe(0)
     await until(async () => nodes[0]?.log().includes('after a restart: wait_for_all: 1') === true)

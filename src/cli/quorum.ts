@@ -28,7 +28,7 @@ export async function run(options: QuorumOptions): Promise<number> {
   const socket = controlPath(options.state)
   const [command] = commands
   try {
-    if (command) return answered((await ask(socket, command)) as unknown as QuorumAnswer, options.json === true)
+    if (command) return reportAnswer((await ask(socket, command)) as unknown as QuorumAnswer, options.json === true)
     if (options.watch) return await watch(socket, options)
     return show((await ask(socket, { do: 'quorum' })) as unknown as QuorumStatus, options)
   } catch (error) {
@@ -44,7 +44,7 @@ function commandsOf({ expected, votes, node, cancelWaitForAll }: QuorumOptions):
   ]
 }
 
-function answered(answer: QuorumAnswer, json: boolean): number {
+function reportAnswer(answer: QuorumAnswer, json: boolean): number {
   if (json) process.stdout.write(`${JSON.stringify(answer)}\n`)
   if ('result' in answer && answer.result === 'Ok') return codes.done
   const why = 'error' in answer ? answer.error : [answer.result, answer.reason ?? []].flat().join(': ')
@@ -62,12 +62,12 @@ async function watch(socket: string, { json, state }: QuorumOptions): Promise<nu
   let why = 'the node closed the connection'
   let last = ''
   await follow(socket, { do: 'watch' }, line => {
-    const said = line as unknown as QuorumStatus | { readonly error: string } | { readonly event: string }
-    if ('error' in said) why = said.error
+    const message = line as unknown as QuorumStatus | { readonly error: string } | { readonly event: string }
+    if ('error' in message) why = message.error
     // Skip the notice that this watcher lags; the next status includes the changes that it missed.
-    if (!('quorate' in said)) return
-    const now = json ? JSON.stringify(said) : quorumLine(said)
-    if (page) process.stdout.write(`\x1b[H\x1b[2J${quorumText(said, new Date())}`)
+    if (!('quorate' in message)) return
+    const now = json ? JSON.stringify(message) : quorumLine(message)
+    if (page) process.stdout.write(`\x1b[H\x1b[2J${quorumText(message, new Date())}`)
     else if (now !== last) process.stdout.write(json ? `${now}\n` : `${new Date().toISOString()} ${now}\n`)
     last = now
   })

@@ -13,7 +13,7 @@ import {
   satellitesIn,
 } from '../runtime/satellites/satellites-file.ts'
 import { parentMachine, remoteStack, satelliteStack } from '../specs/stacks.ts'
-import { exitCodeOf, logger, ownOf, untilEnded } from './shared/daemon.ts'
+import { exitCodeOf, localNodeOf, logger, untilEnded } from './shared/daemon.ts'
 
 export interface SatelliteOptions {
   /** A corosync.conf, or a satellites file. */
@@ -87,7 +87,7 @@ function ownSatellite({ satellites }: SatellitesFile): NodeId | undefined {
   const short = (name = '') => name.toLowerCase().split('.')[0]
   const all = [...satellites.values()]
   const named = all.filter(({ name, address }) => short(name ?? address) === short(hostname()))
-  return ownOf(all.map(({ id, address }) => [id, address])) ?? (named.length === 1 ? named[0]?.id : undefined)
+  return localNodeOf(all.map(({ id, address }) => [id, address])) ?? (named.length === 1 ? named[0]?.id : undefined)
 }
 
 function noSuchSatellite({ file, satellites }: SatellitesFile, { id }: SatelliteOptions): string {

@@ -3,7 +3,7 @@ import { shellWord } from '../core/shell.ts'
 import { satellitesText } from '../report/satellites-text.ts'
 import { Refusal } from '../runtime/control/control.ts'
 import type { SatellitesReport } from '../runtime/satellites/report.ts'
-import { type Ask, nodeAt, type Question } from './shared/live.ts'
+import { type Ask, type NodeRequest, nodeAt } from './shared/live.ts'
 
 export interface SatellitesOptions {
   readonly state: string
@@ -31,7 +31,7 @@ export async function run(action: string, operands: readonly string[], options: 
       throw new Misuse(`usage: muster satellites ${[action, ...expected].join(' ')}`)
     const node = nodeAt(options.state)
     const report = await node<SatellitesReport>({ do: 'satellites' })
-    if (action !== 'list') return await steer(node, requestOf(action, operands, report), report, options)
+    if (action !== 'list') return await moveSatellites(node, requestOf(action, operands, report), report, options)
     process.stdout.write(options.json ? `${JSON.stringify(report, null, 2)}\n` : satellitesText(report))
     return 0
   } catch (error) {
@@ -42,22 +42,22 @@ export async function run(action: string, operands: readonly string[], options: 
   }
 }
 
-function requestOf(action: string, [one = '', two = '']: readonly string[], report: SatellitesReport): Question {
-  const parent = (word: string) => idOf(word, report.parents, 'ring node')
+function requestOf(action: string, [one = '', two = '']: readonly string[], report: SatellitesReport): NodeRequest {
+  const parent = (operand: string) => idOf(operand, report.parents, 'ring node')
   if (action === 'rebalance') return { do: 'satellites-rebalance' }
   if (action !== 'move') return { do: 'satellites-drain', parent: parent(one), on: action === 'drain' }
   return { do: 'satellites-move', satellite: idOf(one, report.satellites, 'satellite'), parent: parent(two) }
 }
 
-function idOf(word: string, rows: readonly { readonly node: number; readonly name?: string }[], what: string): number {
-  const found = rows.find(({ node }) => String(node) === word) ?? rows.find(({ name }) => name === word)
+function idOf(operand: string, rows: readonly { readonly node: number; readonly name?: string }[], what: string): number {
+  const found = rows.find(({ node }) => String(node) === operand) ?? rows.find(({ name }) => name === operand)
   if (found) return found.node
-  throw new Misuse(`there is no ${what} with the name or nodeid ${word}; muster satellites list shows them`)
+  throw new Misuse(`there is no ${what} with the name or nodeid ${operand}; muster satellites list shows them`)
 }
 
-async function steer(
+async function moveSatellites(
   node: Ask,
-  request: Question,
+  request: NodeRequest,
   before: SatellitesReport,
   options: SatellitesOptions,
 ): Promise<number> {
@@ -100,7 +100,7 @@ async function steer(
 }
 
 /** A drain that is refused for lack of capacity stays in force. This adds that fact to the error. */
-async function explained(error: unknown, node: Ask, request: Question): Promise<never> {
+async function explained(error: unknown, node: Ask, request: NodeRequest): Promise<never> {
   if (!(error instanceof Refusal) || request.do !== 'satellites-drain' || !request.on) throw error
   const { parents } = await node<SatellitesReport>({ do: 'satellites' })
   const parent = parents.find(one => one.node === request.parent)

@@ -13,7 +13,7 @@ import { draw, drawings, parseReportRequest, viewerParts, writeOutput } from '..
 import type { Event, Header } from '../trace/format.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
-import { logFileOf, tellersIn } from './shared/read-logs.ts'
+import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
 
@@ -23,7 +23,7 @@ export interface ShowOptions {
 
 type Format = 'html' | 'shiviz' | 'mermaid'
 
-interface Drawn {
+interface Drawing {
   readonly format: Format
   readonly file?: string
 }
@@ -39,20 +39,20 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
     }
   const drawn = wanted.flatMap(one => (one ? [{ ...one, format: one.format as Format }] : []))
   const code = await withFiles(files, async (given, nameOf) => {
-    const kept = given.filter(one => inputName(one) === undefined)
-    if (kept.length === 0) return refuse('pe-input files are drawn with the log that names them: give that too')
-    if (kept.some(one => isFolder(one) || isArchive(one)))
+    const recordings = given.filter(one => inputName(one) === undefined)
+    if (recordings.length === 0) return refuse('pe-input files are drawn with the log that names them: give that too')
+    if (recordings.some(one => isFolder(one) || isArchive(one)))
       return await conformSupport(given, (logs, sources, gaps) =>
         showLogs(logs, drawn, { title, nameOf, gaps, sources }),
       )
-    const plain = kept.find(isPlainTrace)
+    const plain = recordings.find(isPlainTrace)
     if (plain !== undefined)
       return refuse(`${nameOf(plain)} is a plain trace, which cannot be drawn: check it with muster conform`)
-    const logs = kept.map(logFileOf).every(({ file, node }) => node !== undefined || recordingKind(file) === 'log')
-    const sources = { files: given.filter(one => !kept.includes(one)), reports: [] }
+    const logs = recordings.map(logFileOf).every(({ file, node }) => node !== undefined || recordingKind(file) === 'log')
+    const sources = { files: given.filter(one => !recordings.includes(one)), reports: [] }
     return logs
-      ? await showLogs(kept, drawn, { title, nameOf, gaps: [], sources })
-      : showTraces(kept, drawn, title, nameOf)
+      ? await showLogs(recordings, drawn, { title, nameOf, gaps: [], sources })
+      : showTraces(recordings, drawn, title, nameOf)
   })
   if (code === 0 && drawn.length === 0) process.stderr.write('muster: nothing was drawn: add --report html=FILE\n')
   return code
@@ -68,24 +68,24 @@ interface Source {
 
 async function showLogs(
   files: readonly string[],
-  drawn: readonly Drawn[],
+  drawn: readonly Drawing[],
   { title, nameOf, gaps, sources }: Source,
 ): Promise<number> {
   const unread = [...gaps]
-  const tellers = await tellersIn(files.map(logFileOf), undefined, nameOf, unread)
-  if (typeof tellers === 'string') return refuse(tellers)
-  const incident = await withReplays(await incidentOf(tellers), tellers, sources)
+  const logSources = await readLogSources(files.map(logFileOf), undefined, nameOf, unread)
+  if (typeof logSources === 'string') return refuse(logSources)
+  const incident = await withReplays(await incidentOf(logSources), logSources, sources)
   const heading = files.length > 3 && title.length > 100 ? `${files.length} logs` : title
   for (const { format, file } of drawn)
     if (format === 'html')
-      writeOutput(file, lanesHtml(lanesOf(heading, incident, tellers, unread), viewerParts('lanes')))
+      writeOutput(file, lanesHtml(lanesOf(heading, incident, logSources, unread), viewerParts('lanes')))
     else writeOutput(file, draw(format, pictureOf(title, incident)))
   return 0
 }
 
 function showTraces(
   files: readonly string[],
-  drawn: readonly Drawn[],
+  drawn: readonly Drawing[],
   title: string,
   nameOf: Source['nameOf'],
 ): number {

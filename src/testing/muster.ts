@@ -23,14 +23,14 @@ let calls = 0
  * since all output of the process is captured meanwhile.
  */
 export async function muster(...args: readonly string[]): Promise<Ran> {
-  const said = { stdout: '', stderr: '' }
+  const output = { stdout: '', stderr: '' }
   const { argv, exitCode } = process
   const listeners = new Set(process.stdout.listeners('error'))
   const restore = (['stdout', 'stderr'] as const).map(name => {
     const stream = process[name]
     const { write } = stream
     stream.write = ((text: string | Uint8Array) => {
-      said[name] += typeof text === 'string' ? text : Buffer.from(text).toString('utf8')
+      output[name] += typeof text === 'string' ? text : Buffer.from(text).toString('utf8')
       return true
     }) as typeof write
     return () => {
@@ -41,7 +41,7 @@ export async function muster(...args: readonly string[]): Promise<Ran> {
   process.exitCode = undefined
   try {
     await import(`${pathToFileURL(cli).href}?call=${calls++}`)
-    return { status: Number(process.exitCode ?? 0), ...said }
+    return { status: Number(process.exitCode ?? 0), ...output }
   } finally {
     for (const one of restore) one()
     for (const one of process.stdout.listeners('error'))

@@ -18,7 +18,7 @@ export interface AdoptionOptions {
 /** A group has one client on a ring node, which takes 64 clients; corosync allows 128 members. */
 const groupSize = 25
 const perProcess = 2_000
-const patience = 120_000
+const timeoutMs = 120_000
 /** Milliseconds between two messages to a group. */
 const period = 2_000
 
@@ -49,7 +49,7 @@ export function benchAdoption(line: Line, options: AdoptionOptions): Promise<Cos
     options.beforeStart?.()
     const began = await rig.start()
     const [before, rings] = [rig.cpu(), rig.rings.size]
-    await until(() => rig.adopted.size === count, patience, 10)
+    await until(() => rig.adopted.size === count, timeoutMs, 10)
     const cpu = rig.cpu() - before
     const last = Math.max(...[...rig.adopted.values()].map(one => one.at))
     line(`${label}: bound`, `${rig.adopted.size} in ${seconds(last - began)}; parents' CPU ${cpu.toFixed(2)} s`)
@@ -111,7 +111,7 @@ async function countUntilAll<T>(
     count = [...(await gathered(stage, ask))].filter(([id, value]) => holds(id, value)).length
     return count === stage.ids.length
   }
-  await until(all, patience, 500)
+  await until(all, timeoutMs, 500)
   return count
 }
 
@@ -120,7 +120,7 @@ async function killParent({ rig, ids }: Stage, line: Line): Promise<void> {
   const rings = rig.rings.size
   await rig.nodes[0]?.kill()
   const adopted = () => orphans.flatMap(id => rig.adopted.get(id) ?? []).filter(one => one.parent !== 1)
-  await until(() => adopted().length === orphans.length, patience)
+  await until(() => adopted().length === orphans.length, timeoutMs)
   const delay = Math.max(...adopted().map(one => one.at)) - ([...rig.rings.values()][rings]?.at ?? Number.NaN)
   const when = `${seconds(delay)} after the new ring; ${rig.rings.size - rings} new rings`
   line(`kill -9 of a parent of ${orphans.length}`, `${adopted().length} adopted ${when}`)
@@ -144,7 +144,7 @@ async function underTraffic(stage: Stage, line: Line, work: () => Promise<void>)
   await sleep(period)
   clearInterval(traffic)
   await Promise.all(sends)
-  await until(() => observers.every((one, i) => one.received.length >= (expected[i] ?? 0)), patience)
+  await until(() => observers.every((one, i) => one.received.length >= (expected[i] ?? 0)), timeoutMs)
   await countUntilAll(
     stage,
     crowd => crowd.received(),

@@ -16,7 +16,7 @@ import { parentMachine, remoteStack } from '../../specs/stacks.ts'
 import { type Line, parents } from './rig.ts'
 
 type Calls = Record<string, number>
-const patience = 300_000
+const timeoutMs = 300_000
 
 /** Runs a clone on an eighth of the satellites through a rolling restart. They run in this process, with a stub agent. */
 export async function resources(line: Line, all: number): Promise<void> {
@@ -40,7 +40,7 @@ export async function resources(line: Line, all: number): Promise<void> {
     const [rolling, rings] = [performance.now(), fleet.rings.size]
     for (const node of fleet.nodes) {
       await node.ask({ do: 'stop' })
-      if (!(await until(() => !node.up(), patience))) throw new Error(`node ${node.id} does not stop`)
+      if (!(await until(() => !node.up(), timeoutMs))) throw new Error(`node ${node.id} does not stop`)
       await node.start()
       await settled(fleet, ids.length)
     }
@@ -57,7 +57,7 @@ export async function resources(line: Line, all: number): Promise<void> {
 }
 
 async function settled({ nodes }: Fleet, count: number): Promise<void> {
-  for (const end = performance.now() + patience; performance.now() < end; ) {
+  for (const end = performance.now() + timeoutMs; performance.now() < end; ) {
     await new Promise(resolve => setTimeout(resolve, 1000))
     const status = (await nodes[0]?.ask({ do: 'resources' }).catch(() => undefined)) as ResourcesStatus | undefined
     const active = status?.resources.find(one => one.name === 'nova')?.on.length

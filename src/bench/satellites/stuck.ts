@@ -6,7 +6,7 @@ import { median } from '../figures.ts'
 import { type Line, type Rig, withRig } from './rig.ts'
 
 /** Milliseconds, and CPU seconds of the parents. */
-interface Took {
+interface Cost {
   readonly time: number
   readonly cpu: number
 }
@@ -22,7 +22,7 @@ export function stuck(line: Line): Promise<void> {
     const crowds = await Promise.all(ids.map(id => rig.crowd([id], { [id]: `g${id}` })))
     await rig.start()
     const rings = rig.rings.size
-    const ratios: Record<Other, Took[]> = { none: [], reading: [] }
+    const ratios: Record<Other, Cost[]> = { none: [], reading: [] }
     for (const [i, crowd] of crowds.entries()) {
       const group = `g${ids[i]}`
       const watcher = await listen(rig.socketOf(2), group, 2)
@@ -55,7 +55,7 @@ export function stuck(line: Line): Promise<void> {
 }
 
 /** Sends 16,000 messages of 1 KiB, and waits until all are delivered back to the sender. */
-async function flood(rig: Rig, group: string): Promise<Took> {
+async function flood(rig: Rig, group: string): Promise<Cost> {
   const [total, batch, body] = [16_000, 200, new Uint8Array(1024)]
   let received = 0
   const client = await connectGroup({

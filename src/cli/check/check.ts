@@ -40,7 +40,7 @@ import { printProblems } from '../../specs/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
 import { playScenarios } from './play-scenarios.ts'
-import { chosen } from './selection.ts'
+import { selectModels } from './selection.ts'
 
 export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
   readonly resume?: string
@@ -69,9 +69,9 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
 }
 
 /** The state limit for a model without an expected verdict, in a run without targets. */
-const mostUnnamed = 1_000_000
+const defaultMaxStates = 1_000_000
 
-function provingBy({ searchOnly }: CheckOptions): { readonly proofWork?: number } {
+function proofOptions({ searchOnly }: CheckOptions): { readonly proofWork?: number } {
   return searchOnly ? { proofWork: 0 } : {}
 }
 
@@ -124,7 +124,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   if (options.matrix || options.nodes !== undefined || options.candidates) {
     if (!options.matrix || targets.length > 0)
       return refuse('--matrix takes no targets; --nodes and --candidates require --matrix')
-    return (await import('./matrix.ts')).run({ ...options, ...provingBy(options) }, leader)
+    return (await import('./matrix.ts')).run({ ...options, ...proofOptions(options) }, leader)
   }
   if (confs.length + sbd.length > 0) {
     if (files.length + names.length > 0) return refuse('configuration files and models must be checked separately')
@@ -137,11 +137,11 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     if (!kinds.includes('booth') && (sbd.length > 0 || kinds.includes('cib')))
       return (await import('./cluster.ts')).run(
         { cibs: of('cib'), confs: of('corosync'), sbd },
-        { ...options, ...provingBy(options) },
+        { ...options, ...proofOptions(options) },
       )
     if (sbd.length > 0) return refuse("a booth.conf and sbd's settings must be checked separately")
     if (kinds.includes('booth')) return (await import('./booth.ts')).run(confs, options)
-    return (await import('./conf.ts')).run(confs, { ...options, ...provingBy(options) })
+    return (await import('./conf.ts')).run(confs, { ...options, ...proofOptions(options) })
   }
   let more: Source[]
   try {
@@ -159,16 +159,16 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   if (!specs.program) return misuse
   if (options.nightly && targets.length > 0) return refuse('--nightly takes no targets')
   const single = (options.path ?? options.checkpoint ?? options.resume) !== undefined
-  const selection = chosen(specs, { files, names, nightly: options.nightly === true, single })
+  const selection = selectModels(specs, { files, names, nightly: options.nightly === true, single })
   if (typeof selection === 'string') return refuse(selection)
   const { models } = selection
   const machineOf = await linkMachines(specs.program)
   if (options.path !== undefined) return replayPath(specs, models, options.path, machineOf)
   const wanted = (options.report ?? []).map(parseReportRequest)
-  const none = wanted.indexOf(undefined)
-  if (none >= 0)
+  const unknownFormat = wanted.indexOf(undefined)
+  if (unknownFormat >= 0)
     return refuse(
-      `unknown report format ${options.report?.[none]}; available: ${[...summaries, ...drawings].join(', ')}`,
+      `unknown report format ${options.report?.[unknownFormat]}; available: ${[...summaries, ...drawings].join(', ')}`,
     )
   // A report on standard output must not be mixed with other text.
   const quiet = options.json === true || wanted.some(one => one?.file === undefined)
@@ -186,31 +186,31 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   } catch (error) {
     return refuse((error as Error).message)
   }
-  const today = { models, program: specs.program, sources: specs.sources, machineOf }
-  const explorable = resume ? await asResumed(resume, today) : today
+  const current = { models, program: specs.program, sources: specs.sources, machineOf }
+  const explorable = resume ? await resumedSpecs(resume, current) : current
   const explore = await explorerOf(leader, explorable, resume)
   const results: { model: TModel; result: ModelResult }[] = []
-  const judged = options.expect === true || (targets.length === 0 && !quiet)
+  const checksExpectations = options.expect === true || (targets.length === 0 && !quiet)
   for (const model of explorable.models) {
     const found = await explore(model, {
-      ...(targets.length === 0 && model.expect.verdict === undefined && { maxStates: mostUnnamed }),
+      ...(targets.length === 0 && model.expect.verdict === undefined && { maxStates: defaultMaxStates }),
       ...options,
     })
     clearProgress()
     if (found.refused.length > 0) return refuse(`${model.name}: ${found.refused.join('; ')}`)
-    const result = judged ? held(model, found) : found
+    const result = checksExpectations ? withDefaultExpectation(model, found) : found
     results.push({ model, result })
     if (!quiet) print(result, options.expect === true)
   }
   const played = playScenarios(selection.scenarios, specs.program, machineOf)
-  const astray = played.some(one => !one.ok)
+  const scenarioFailed = played.some(one => !one.ok)
   if (options.json) {
-    const told = {
+    const json = {
       ...checkJson(results.map(one => one.result)),
       ...(played.length > 0 && { scenarios: scenariosJson(played) }),
     }
-    process.stdout.write(`${JSON.stringify(told, null, 2)}\n`)
-  } else if (quiet && astray) process.stderr.write(scenariosText(played))
+    process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
+  } else if (quiet && scenarioFailed) process.stderr.write(scenariosText(played))
   const reports = writeReports(
     wanted.flatMap(one => one ?? []),
     results.map(one => ({ ...one, closed: one.result.closed })),
@@ -221,22 +221,22 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     for (const note of selection.notes) process.stdout.write(`${note}\n`)
     process.stdout.write(scenariosText(played))
   }
-  if (judged) {
+  if (checksExpectations) {
     const unmet = results.filter(one => one.result.unmet.length > 0)
     if (!quiet)
       process.stdout.write(`${results.length - unmet.length} of ${results.length} models match their \`expect\`\n`)
-    return unmet.length > 0 || astray ? 1 : 0
+    return unmet.length > 0 || scenarioFailed ? 1 : 0
   }
-  if (astray) return exitCodes.violated
+  if (scenarioFailed) return exitCodes.violated
   const verdict = codeOfWorst(results.map(one => one.result.report.verdict))
   return verdict === 0 && options.strict && missed > 0 ? exitCodes.vacuous : verdict
 }
 
-async function asResumed({ checkpoint }: Resumed, today: Explorable): Promise<Explorable> {
-  const earlier = await (await import('../../search/earlier-checkpoint.ts')).earlierModel(checkpoint, today)
+async function resumedSpecs({ checkpoint }: Resumed, current: Explorable): Promise<Explorable> {
+  const earlier = await (await import('../../search/earlier-checkpoint.ts')).earlierModel(checkpoint, current)
   if (earlier)
     process.stderr.write(`muster: an earlier release wrote the checkpoint: resuming with ${earlier.models[0]?.file}\n`)
-  return earlier ?? today
+  return earlier ?? current
 }
 
 async function explorerOf(
@@ -251,7 +251,7 @@ async function explorerOf(
 }
 
 /** A model without an expected verdict is expected to hold. */
-export function held(model: TModel, result: ModelResult): ModelResult {
+export function withDefaultExpectation(model: TModel, result: ModelResult): ModelResult {
   if (model.expect.verdict !== undefined || result.report.verdict === 'holds') return result
   const unmet = `it has no \`expect\`, so it should hold; found ${result.report.verdict}`
   return { ...result, unmet: [...result.unmet, unmet] }
@@ -260,8 +260,8 @@ export function held(model: TModel, result: ModelResult): ModelResult {
 /** Loads the specs of a folder together with further `.mu` files. A file that the folder has already is not loaded twice. */
 async function specsWith(folder: string, more: readonly Source[]): Promise<Specs> {
   const shipped = await loadSpecs(folder)
-  const fresh = more.filter(one => !shipped.sources.some(known => known.text === one.text))
-  return fresh.length === 0 ? shipped : loadSpecs(folder, fresh)
+  const added = more.filter(one => !shipped.sources.some(known => known.text === one.text))
+  return added.length === 0 ? shipped : loadSpecs(folder, added)
 }
 
 /** Prints the combined coverage of all models, and returns the number of uncovered items. */

@@ -36,14 +36,14 @@ export interface CheckCibOptions {
 }
 
 /** The default time limit for a search with more than one fault. */
-const patientSeconds = 900
+const multiFaultSeconds = 900
 
 /** Checks each CIB for mistakes, and for faults that the cluster would not survive. The worst verdict gives the exit code. */
 export async function run(files: readonly string[], options: CheckCibOptions): Promise<number> {
-  const none = options.report?.find(text => !summaries.some(one => one === parseReportRequest(text)?.format))
-  if (none !== undefined) {
+  const unsupported = options.report?.find(text => !summaries.some(one => one === parseReportRequest(text)?.format))
+  if (unsupported !== undefined) {
     process.stderr.write(
-      `muster: report format ${none} is not available for a CIB; available: ${summaries.join(', ')}\n`,
+      `muster: report format ${unsupported} is not available for a CIB; available: ${summaries.join(', ')}\n`,
     )
     return misuse
   }
@@ -52,7 +52,7 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
     one => parseReportRequest(one) ?? [],
   )
   const quiet = reports.some(one => one.file === undefined)
-  const watch = watching(options.maxSeconds ?? ((options.faults ?? 1) > 1 ? patientSeconds : undefined))
+  const watch = watching(options.maxSeconds ?? ((options.faults ?? 1) > 1 ? multiFaultSeconds : undefined))
   const checks: CibCheck[] = []
   const checked: Checked[] = []
   try {

@@ -14,7 +14,7 @@ import { openCib } from '../shared/load-cib.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes, misuse } from '../shared/verdict-code.ts'
 import { type CheckCibOptions, checkOpened, refusalOf } from './cib.ts'
-import { type CheckConfOptions, toldOf } from './conf.ts'
+import { type CheckConfOptions, checkConfs } from './conf.ts'
 
 export interface ClusterFiles {
   readonly cibs: readonly string[]
@@ -35,19 +35,19 @@ export async function run({ cibs, confs, sbd }: ClusterFiles, options: Options):
   try {
     const loaded = cibs[0] === undefined ? undefined : await checkedCib(cibs[0], options, watch)
     if (typeof loaded === 'string') return failed(loaded)
-    const alone = await toldOf(confs, { ...options, watch })
-    if (typeof alone === 'string') return failed(alone)
+    const separate = await checkConfs(confs, { ...options, watch })
+    if (typeof separate === 'string') return failed(separate)
     const { cib, check } = loaded ?? {}
-    const told = alone.map(one => (cib && check ? withFencing(one, cib, check) : one))
+    const checkedConfs = separate.map(one => (cib && check ? withFencing(one, cib, check) : one))
     const accepted = cib && readAccepted(cib.file)
     const whole = checkCluster(
       [...cibs, ...confs, ...sbd],
-      { cib, conf: told[0]?.conf, sbd: sbd.map(file => readSbd(textIn(headOf(file, longestSbdFile)), file)) },
-      [...(check ? [check.verdict] : []), ...told.map(one => one.check.verdict)],
+      { cib, conf: checkedConfs[0]?.conf, sbd: sbd.map(file => readSbd(textIn(headOf(file, longestSbdFile)), file)) },
+      [...(check ? [check.verdict] : []), ...checkedConfs.map(one => one.check.verdict)],
       typeof accepted === 'string' ? undefined : accepted,
     )
-    const json = { ...cibJson(check ? [check] : []), ...confJson(told), cluster: whole }
-    const texts = [clusterText(whole, ink()), ...told.map(one => confText(one.check)), check ? cibText(check) : '']
+    const json = { ...cibJson(check ? [check] : []), ...confJson(checkedConfs), cluster: whole }
+    const texts = [clusterText(whole, ink()), ...checkedConfs.map(one => confText(one.check)), check ? cibText(check) : '']
     process.stdout.write(options.json ? `${JSON.stringify(json, null, 2)}\n` : texts.join(''))
     return exitCodes[whole.verdict]
   } finally {

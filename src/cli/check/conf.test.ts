@@ -56,7 +56,7 @@ function histories({ findings }: ConfCheck): Record<string, number> {
 }
 
 /** The severity of each finding about the options themselves. */
-async function said(cluster: Cluster, faults = 1): Promise<Record<string, string>> {
+async function optionFindings(cluster: Cluster, faults = 1): Promise<Record<string, string>> {
   const { findings } = await check(cluster, faults)
   return Object.fromEntries(findings.flatMap(one => (one.schedule.length < 2 ? [[one.property, one.severity]] : [])))
 }
@@ -115,7 +115,7 @@ describe('checking a configuration', () => {
     ['too few votes expected', { ids: upTo(3), quorum: ['expected_votes: 2'] }, { expectedAll: 'warning' }],
     ['a quorum that is out of reach', { ids: upTo(3), quorum: ['expected_votes: 7'] }, { inReach: 'error' }],
   ])('reports %s among the options', async (_, cluster, expected) => {
-    expect(await said(cluster)).toEqual(expected)
+    expect(await optionFindings(cluster)).toEqual(expected)
   })
 
   it('counts votes in eight bits like corosync 3.1, unless it is to follow the manual', async () => {
@@ -161,9 +161,9 @@ describe('checking a configuration', () => {
 
   it.runIf(thorough)('does not call a configuration safe unless every delivery order was explored', async () => {
     const quorum = ['auto_tie_breaker: 1']
-    const told = await check({ ids: upTo(6), votes: { 1: 2, 2: 2 }, quorum }, 0)
+    const result = await check({ ids: upTo(6), votes: { 1: 2, 2: 2 }, quorum }, 0)
     const reasons = expect.arrayContaining([expect.stringContaining('only one delivery order')])
-    expect(told).toMatchObject({ verdict: 'incomplete', reasons })
+    expect(result).toMatchObject({ verdict: 'incomplete', reasons })
     expect(await check({ ids: upTo(6), quorum }, 0)).toMatchObject({ verdict: 'holds' })
   })
 

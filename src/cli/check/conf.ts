@@ -17,11 +17,11 @@ export interface CheckConfOptions extends AdviceOptions {
   readonly report?: readonly string[]
 }
 
-async function offered({ conf, ...fix }: Fix, options: CheckConfOptions): Promise<OfferedFix> {
-  return { ...fix, ...(await surviving(conf, options)) }
+async function offeredFix({ conf, ...fix }: Fix, options: CheckConfOptions): Promise<OfferedFix> {
+  return { ...fix, ...(await survivalField(conf, options)) }
 }
 
-async function surviving(
+async function survivalField(
   conf: CorosyncConf,
   { promises }: CheckConfOptions,
 ): Promise<{ readonly survival?: Survival }> {
@@ -35,24 +35,24 @@ async function surviving(
  */
 export async function run(files: readonly string[], options: CheckConfOptions): Promise<number> {
   const wanted = (options.report ?? []).map(text => ({ text, report: parseReportRequest(text) }))
-  const none = wanted.find(({ report }) => !summaries.some(one => one === report?.format))
-  if (none) {
+  const unsupported = wanted.find(({ report }) => !summaries.some(one => one === report?.format))
+  if (unsupported) {
     process.stderr.write(
-      `muster: report format ${none.text} is not available for a corosync.conf; available: ${summaries.join(', ')}\n`,
+      `muster: report format ${unsupported.text} is not available for a corosync.conf; available: ${summaries.join(', ')}\n`,
     )
     return misuse
   }
   const watch = watching(options.maxSeconds)
   try {
     const within = { ...options, ...shareOf(options, files.length), watch }
-    const told = await toldOf(files, within)
-    if (typeof told === 'string') {
-      process.stderr.write(told)
+    const checked = await checkConfs(files, within)
+    if (typeof checked === 'string') {
+      process.stderr.write(checked)
       return misuse
     }
     const reports = wanted.flatMap(({ report }) => report ?? [])
-    await say(told, within, reports)
-    return codeOfWorst(told.map(one => one.check.verdict))
+    await writeResults(checked, within, reports)
+    return codeOfWorst(checked.map(one => one.check.verdict))
   } finally {
     watch.release()
   }
@@ -64,41 +64,41 @@ function shareOf({ maxSeconds, fix }: CheckConfOptions, files: number): Pick<Che
 }
 
 /** Returns the error text if a file is not a valid corosync.conf. */
-export async function toldOf(
+export async function checkConfs(
   files: readonly string[],
   options: CheckConfOptions,
 ): Promise<readonly CheckedConf[] | string> {
-  const told: CheckedConf[] = []
+  const checked: CheckedConf[] = []
   for (const file of files) {
     const one = await checkConf(file, { ...options, tell: text => void process.stderr.write(text) })
     clearProgress()
     if (typeof one === 'string') return one
-    const { check, ...more } = withDifferences(one, told)
-    told.push({ ...more, check: { ...check, ...(await surviving(one.conf, options)) } })
+    const { check, ...more } = withDifferences(one, checked)
+    checked.push({ ...more, check: { ...check, ...(await survivalField(one.conf, options)) } })
   }
-  return told
+  return checked
 }
 
 /** Writes the results. The findings of each file are printed before the search for its fix begins. */
-async function say(told: readonly CheckedConf[], options: Watched, reports: readonly ReportRequest[]): Promise<void> {
+async function writeResults(checked: readonly CheckedConf[], options: Watched, reports: readonly ReportRequest[]): Promise<void> {
   const quiet = options.json === true || reports.some(({ file }) => file === undefined)
-  const cures: { readonly fix?: OfferedFix; readonly recommended: Recommended }[] = []
-  for (const one of told) {
+  const remedies: { readonly fix?: OfferedFix; readonly recommended: Recommended }[] = []
+  for (const one of checked) {
     if (!quiet) process.stdout.write(confText(one.check))
     if (!options.fix) continue
     const found = await fixOf(one, options)
-    const fix = found && (await offered(found, options))
+    const fix = found && (await offeredFix(found, options))
     clearProgress()
     if (!quiet) process.stdout.write(fixText(fix, one.check, options.watch.over() !== false))
     const more = await recommended(one, options)
     clearProgress()
-    cures.push({ ...(fix && { fix }), recommended: more })
+    remedies.push({ ...(fix && { fix }), recommended: more })
     if (!quiet) process.stdout.write(recommendedText(more))
   }
-  const json = confJson(told.map(({ check }, i) => ({ check, ...cures[i] })))
+  const json = confJson(checked.map(({ check }, i) => ({ check, ...remedies[i] })))
   if (options.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
   for (const { format, file } of reports) {
-    const name = writeOutput(file, confSummary(format, told, json))
+    const name = writeOutput(file, confSummary(format, checked, json))
     if (!quiet) process.stdout.write(`wrote ${name}\n`)
   }
 }

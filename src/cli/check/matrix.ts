@@ -26,24 +26,24 @@ export interface CheckMatrixOptions extends CheckLimits {
   readonly report?: readonly string[]
 }
 
-const mostNodes = 16
+const maxNodes = 16
 const defaultFaults = 2
 /** The default state limit of each search with `--candidates`. */
-const mostCandidates = 50_000
+const maxCandidateStates = 50_000
 
 /** Prints the findings for each combination of votequorum options. Exit codes: 0 all rows are decided, 2 some are not. */
 export async function run(options: CheckMatrixOptions, leader?: Leader): Promise<number> {
   const sizes = sizesOf(options.nodes ?? '2..4')
   const wanted = (options.report ?? []).map(parseReportRequest)
-  if (!sizes) return refuse(`--nodes takes a number or a range such as 2..8, from 1 to ${mostNodes}`)
+  if (!sizes) return refuse(`--nodes takes a number or a range such as 2..8, from 1 to ${maxNodes}`)
   if (wanted.some(one => one?.format !== 'html' && one?.format !== 'json'))
     return refuse('--matrix supports only json and html reports')
   const limits = { ...limitsIn(options), faults: options.faults ?? defaultFaults }
   if (options.candidates && wanted.length > 0) return refuse('--candidates supports only text and --json')
-  if (options.candidates) return await candidates(sizes, { maxStates: mostCandidates, ...limits }, options, leader)
-  const made = await told(options, leader, doing => matrixRows(sizes, limits, doing))
+  if (options.candidates) return await candidates(sizes, { maxStates: maxCandidateStates, ...limits }, options, leader)
+  const result = await collectRows(options, leader, runner => matrixRows(sizes, limits, runner))
   const { faults } = limits
-  const matrix: Matrix = { faults, ...matrixOf(made.rows), leftOut: leftOutOfMatrix }
+  const matrix: Matrix = { faults, ...matrixOf(result.rows), leftOut: leftOutOfMatrix }
   const quiet = options.json === true || wanted.some(one => one?.file === undefined)
   if (options.json) process.stdout.write(`${JSON.stringify(matrixJson(matrix), null, 2)}\n`)
   else if (!quiet) process.stdout.write(matrixText(matrix))
@@ -55,7 +55,7 @@ export async function run(options: CheckMatrixOptions, leader?: Leader): Promise
     )
     if (!quiet) process.stdout.write(`wrote ${file}\n`)
   }
-  return !made.ended && matrix.rows.every(row => row.undecided.length === 0) ? 0 : 2
+  return !result.ended && matrix.rows.every(row => row.undecided.length === 0) ? 0 : 2
 }
 
 async function candidates(
@@ -64,7 +64,7 @@ async function candidates(
   options: CheckMatrixOptions,
   leader: Leader | undefined,
 ): Promise<number> {
-  const { rows, ended } = await told(options, leader, doing => causeRows(sizes, limits, doing))
+  const { rows, ended } = await collectRows(options, leader, runner => causeRows(sizes, limits, runner))
   const left = rows.flatMap(({ nodes, options, stopped }) =>
     stopped === undefined ? [] : [{ nodes, options, stopped }],
   )
@@ -89,15 +89,15 @@ function limitsIn({
 }
 
 /** Collects the rows, and shows their count on a terminal. After Ctrl-C it returns the rows that were started. */
-async function told<R>(
+async function collectRows<R>(
   { workers }: CheckMatrixOptions,
   leader: Leader | undefined,
-  rowsOf: (doing: JobRunner) => AsyncIterable<R>,
+  rowsOf: (runner: JobRunner) => AsyncIterable<R>,
 ): Promise<{ readonly rows: readonly R[]; readonly ended: boolean }> {
   const interrupt = interruptible()
   const rows: R[] = []
-  const doing = { processes: workers ?? maxProcesses, ended: interrupt.asked, ...(leader && { leader }) }
-  for await (const row of rowsOf(doing)) {
+  const runner = { processes: workers ?? maxProcesses, ended: interrupt.asked, ...(leader && { leader }) }
+  for await (const row of rowsOf(runner)) {
     rows.push(row)
     if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${rows.length} rows`)
   }
@@ -117,6 +117,6 @@ function sizesOf(text: string): number[] | undefined {
   const found = text.match(/^(\d{1,2})(?:\.\.(\d{1,2}))?$/)
   if (!found) return undefined
   const [from, to] = [Number(found[1]), Number(found[2] ?? found[1])]
-  if (from < 1 || to < from || to > mostNodes) return undefined
+  if (from < 1 || to < from || to > maxNodes) return undefined
   return Array.from({ length: to - from + 1 }, (_, i) => from + i)
 }

@@ -31,9 +31,9 @@ describe('the shipped models', () => {
 
 const all = [...program.modules.values()].flatMap(module => module.mutants)
 /** Each of these is caught within two seconds; `.ci/run` tries the others. */
-const soon = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles']
+const quick = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles']
 /** The first takes a minute and more; the others interpret the policy engine for some seconds each. */
-const late = [
+const slow = [
   'KeepsLists',
   'DropsThePromise',
   'SettlesAgain',
@@ -43,11 +43,11 @@ const late = [
   'SkipsPurge',
 ]
 const mutants = thorough
-  ? all.filter(({ name }) => nightly || !late.includes(name))
-  : all.filter(({ name }) => soon.includes(name))
+  ? all.filter(({ name }) => nightly || !slow.includes(name))
+  : all.filter(({ name }) => quick.includes(name))
 
 describe('the mutants of spec/mutants', () => {
-  test('include at least as many as the quick selection', () => expect(mutants.length).toBeGreaterThanOrEqual(soon.length))
+  test('include at least as many as the quick selection', () => expect(mutants.length).toBeGreaterThanOrEqual(quick.length))
   test('all change text that their machine still has', () => {
     const stale = all.filter(({ machine, decl }) => {
       const text = sources.find(one => one.file === machine.file)?.text ?? ''

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Ajv } from 'ajv'
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
-import { folderWith, said as printed } from '../../specs/testing/folder.ts'
+import { folderWith, output as printed } from '../../specs/testing/folder.ts'
 import { type CheckOptions, run } from './check.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-own-'))
@@ -43,25 +43,25 @@ async function check(text: string, options: CheckOptions = {}, named = false, ..
   mkdirSync(own)
   const file = path.join(own, 'own.mu')
   writeFileSync(file, counters + text)
-  let said = ''
-  const hear = (chunk: unknown) => {
-    said += chunk
+  let output = ''
+  const capture = (chunk: unknown) => {
+    output += chunk
     return true
   }
-  vi.spyOn(process.stdout, 'write').mockImplementation(hear)
-  vi.spyOn(process.stderr, 'write').mockImplementation(hear)
+  vi.spyOn(process.stdout, 'write').mockImplementation(capture)
+  vi.spyOn(process.stderr, 'write').mockImplementation(capture)
   const code = await run(named ? [file, ...names] : [], { ...options, spec: own })
-  return { code, said }
+  return { code, output }
 }
 
 describe('specs of one’s own', () => {
   it('with several models in a file: a name selects that model alone', async () => {
-    const { code, said } = await check(model('Loud', '') + model('Quiet', quiet), {}, true, 'Loud')
-    expect([code, said]).toEqual([0, expect.stringMatching(/^Loud {2}holds [^\n]*\n$/)])
+    const { code, output } = await check(model('Loud', '') + model('Quiet', quiet), {}, true, 'Loud')
+    expect([code, output]).toEqual([0, expect.stringMatching(/^Loud {2}holds [^\n]*\n$/)])
   })
   it('are refused when an operator acts at a node that does not exist', async () => {
-    const { said } = await check(model('Beyond', '').replace('at any node', 'at 7'))
-    expect(said).toContain('Beyond: `operator`: there is no node 7')
+    const { output } = await check(model('Beyond', '').replace('at any node', 'at 7'))
+    expect(output).toContain('Beyond: `operator`: there is no node 7')
   })
   it('with a named model do not clash with the shipped specs', async () => {
     const root = folderWith({ 'own.mu': `${counters} monitor Evs {} ${model('Loud', '')}` })
@@ -74,27 +74,27 @@ describe('specs of one’s own', () => {
       `monitor Never { on crash at node { assert alive: false } }${model('Dying', 'monitors Never', 'links datagram crashes <= 1')}`,
     ],
   ])('are named by the path of their folder in %s', async (_, text) => {
-    const { said } = await check(text)
-    expect(said).toContain(`${path.join(folder, String(count - 1), 'own.mu')}:`)
+    const { output } = await check(text)
+    expect(output).toContain(`${path.join(folder, String(count - 1), 'own.mu')}:`)
   })
   it('with several models in a file: a name selects the one to replay or checkpoint', async () => {
     const two = model('Loud', '') + model('Quiet', quiet)
-    expect((await check(two, { path: '0/0' }, true)).said).toContain('exactly one model; name it after its file')
-    expect((await check(two, { path: '0/0' }, true, 'Quiet')).said).toContain('heard: 0 → 1')
-    const { said } = await check(two, { checkpoint: path.join(folder, 'checkpoint') }, true, 'Quiet')
-    expect(said.match(/^\w+(?= {2}(holds|violated))/gm)).toEqual(['Quiet'])
+    expect((await check(two, { path: '0/0' }, true)).output).toContain('exactly one model; name it after its file')
+    expect((await check(two, { path: '0/0' }, true, 'Quiet')).output).toContain('heard: 0 → 1')
+    const { output } = await check(two, { checkpoint: path.join(folder, 'checkpoint') }, true, 'Quiet')
+    expect(output.match(/^\w+(?= {2}(holds|violated))/gm)).toEqual(['Quiet'])
   })
 
   it('with a model that is named beside its file: it is checked once', async () => {
-    const { said } = await check(model('Quiet', quiet), {}, true, 'Quiet')
-    expect(said.match(/^Quiet {2}violated/gm)).toHaveLength(1)
+    const { output } = await check(model('Quiet', quiet), {}, true, 'Quiet')
+    expect(output.match(/^Quiet {2}violated/gm)).toHaveLength(1)
   })
 
   it('with a model without expect: it should hold', async () => {
     for (const options of [{}, { expect: true }]) {
-      const { code, said } = await check(model('Quiet', quiet), options)
-      expect(said).toContain('it has no `expect`, so it should hold; found violated')
-      expect(said).toContain('0 of 1 models match their `expect`')
+      const { code, output } = await check(model('Quiet', quiet), options)
+      expect(output).toContain('it has no `expect`, so it should hold; found violated')
+      expect(output).toContain('0 of 1 models match their `expect`')
       expect(code).toBe(1)
     }
     expect((await check(model('Quiet', quiet), { expect: true }, true)).code).toBe(1)
@@ -104,16 +104,16 @@ describe('specs of one’s own', () => {
     expect((await check(model('Quiet', `${quiet} expect violated quiet`))).code).toBe(0)
   })
   it('skip a base model without expect', async () => {
-    const { code, said } = await check(`${model('Base', quiet)}\nmodel Real of Base { expect violated quiet }\n`)
-    expect(said).toContain('1 of 1 models')
+    const { code, output } = await check(`${model('Base', quiet)}\nmodel Real of Base { expect violated quiet }\n`)
+    expect(output).toContain('1 of 1 models')
     expect(code).toBe(0)
   })
   it('without any model are misuse', async () => {
-    expect(await check('')).toEqual({ code: 4, said: 'muster: there is no model in these specs\n' })
+    expect(await check('')).toEqual({ code: 4, output: 'muster: there is no model in these specs\n' })
   })
   it('are vacuous if the world has no links, since no message arrives', async () => {
-    const { code, said } = await check(model('Quiet', quiet, ''), {}, true)
-    expect(said).toContain('Ping never arrived: the world has no `links`')
+    const { code, output } = await check(model('Quiet', quiet, ''), {}, true)
+    expect(output).toContain('Ping never arrived: the world has no `links`')
     expect(code).toBe(3)
   })
 })
@@ -123,25 +123,25 @@ describe('scenarios of one’s own specs', () => {
   const right = 'scenario "they talk" on Talk { run Count at 1  settle  expect 2.heard == 1 }\n'
   const wrong = 'scenario "they shout" on Talk { run Count at 1  settle  expect 2.heard == 2 }\n'
   it('are played', async () => {
-    const { code, said } = await check(base + right)
-    expect(said).toContain('1 of 1 scenarios pass')
+    const { code, output } = await check(base + right)
+    expect(output).toContain('1 of 1 scenarios pass')
     expect(code).toBe(0)
   })
   it.each([
     ['of a folder', false],
     ['of a file', true],
   ])('%s that fail make the check exit with 1, and report the line and the values', async (_, named) => {
-    const { code, said } = await check(base + right + wrong, {}, named)
-    expect(said).toMatch(
+    const { code, output } = await check(base + right + wrong, {}, named)
+    expect(output).toMatch(
       /scenario "they shout" fails \(.*own\.mu:\d+\): expected 2\.heard == 2\n +2\.Counter\.heard: 1\n/,
     )
-    expect(said).toContain('1 of 2 scenarios pass')
+    expect(output).toContain('1 of 2 scenarios pass')
     expect(code).toBe(1)
   })
   it('appear in the JSON, which matches its schema', async () => {
-    const { code, said } = await check(base + wrong, { json: true })
+    const { code, output } = await check(base + wrong, { json: true })
     const schema = JSON.parse(readFileSync(new URL('../../report/check.schema.json', import.meta.url), 'utf8'))
-    const json = JSON.parse(said)
+    const json = JSON.parse(output)
     expect(json.scenarios).toMatchObject([{ title: 'they shout', ok: false }])
     expect(new Ajv({ strict: false }).validate(schema, json)).toBe(true)
     expect(code).toBe(1)

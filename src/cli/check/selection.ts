@@ -15,7 +15,7 @@ export interface Selection {
   readonly notes: readonly string[]
 }
 
-interface Asked {
+interface Targets {
   readonly files: readonly string[]
   readonly names: readonly string[]
   readonly nightly: boolean
@@ -24,14 +24,14 @@ interface Asked {
 }
 
 /** Models with more states than this run only by name, or with `--nightly`. */
-export const largest = 1_000_000
+export const maxDefaultStates = 1_000_000
 
 /**
  * Selects the models of the given files and names; if a named model is in one of the files, only the named models. Without targets, it
  * selects the models with an expected verdict, and the user's models without one. Base models of the latter kind are skipped, since they
  * may be incomplete.
  */
-export function chosen(specs: Specs, { files, names, nightly, single }: Asked): Selection | string {
+export function selectModels(specs: Specs, { files, names, nightly, single }: Targets): Selection | string {
   const program = specs.program as NonNullable<Specs['program']>
   const all = modelsOf(program)
   const unknown = names.find(name => !all.has(name))
@@ -53,22 +53,22 @@ export function chosen(specs: Specs, { files, names, nightly, single }: Asked): 
   }
   const expecting = [...all.values()].filter(
     model =>
-      !isLibrary(model) && model.expect.verdict !== undefined && (model.expect.distinct ?? 0) > largest === nightly,
+      !isLibrary(model) && model.expect.verdict !== undefined && (model.expect.distinct ?? 0) > maxDefaultStates === nightly,
   )
   if (nightly) return { models: expecting, scenarios: [], notes: [] }
   const scenarios = modules.flatMap(([, one]) => one.scenarios)
-  const silent = silentIn(specs.sources, [...all.values()])
-  const played = silent.filter(model => model.world.running)
-  const models = [...expecting, ...silent.filter(model => !model.world.running)]
-  if (models.length + scenarios.length + played.length === 0) return 'there is no model in these specs'
-  const notes = played.map(
+  const withoutExpect = modelsWithoutExpect(specs.sources, [...all.values()])
+  const timed = withoutExpect.filter(model => model.world.running)
+  const models = [...expecting, ...withoutExpect.filter(model => !model.world.running)]
+  if (models.length + scenarios.length + timed.length === 0) return 'there is no model in these specs'
+  const notes = timed.map(
     ({ name }) => `${name} is not explored because it has running clocks: use muster simulate ${name}`,
   )
   return { models, scenarios, notes }
 }
 
 /** The models of the user's own files that have no expected verdict and are not the base of another model. */
-function silentIn(sources: readonly Source[], models: readonly TModel[]): TModel[] {
+function modelsWithoutExpect(sources: readonly Source[], models: readonly TModel[]): TModel[] {
   const shipped = new Set(readSources(path.join(packageRoot(), 'spec')).map(one => one.text))
   const own = new Set(sources.filter(one => !shipped.has(one.text)).map(one => one.module))
   const bases = basesIn(sources)

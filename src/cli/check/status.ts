@@ -9,14 +9,14 @@ import { bytesOf } from '../../formats/input/files.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes } from '../shared/verdict-code.ts'
 
-const largestStatus = 4 * 2 ** 20
+const maxStatusBytes = 4 * 2 ** 20
 
 /** Reports the problems that status outputs show, without a search. */
 export function checkStatus(files: readonly string[], json: boolean): number {
   const texts: StatusText[] = []
   for (const file of files)
     try {
-      texts.push({ file, text: outputIn(bytesOf(file, largestStatus)) })
+      texts.push({ file, text: outputIn(bytesOf(file, maxStatusBytes)) })
     } catch (error) {
       return refuse(`${file} cannot be read: ${(error as Error).message}`)
     }
@@ -24,11 +24,11 @@ export function checkStatus(files: readonly string[], json: boolean): number {
     ({ text }) =>
       !looksLikeMembership(text) && !looksLikeStatusPart(text) && !isMonitorXml(text) && !text.includes('Current DC: '),
   )
-  return other ? refuse(`${other.file} is no status: check it separately`) : tellStatus(texts, json)
+  return other ? refuse(`${other.file} is no status: check it separately`) : reportStatus(texts, json)
 }
 
 /** An output that yields no diagnosis may be truncated, so its verdict is `incomplete`. */
-export function tellStatus(texts: readonly StatusText[], json: boolean): number {
+export function reportStatus(texts: readonly StatusText[], json: boolean): number {
   const now = troublesIn(texts)
   const verdict = now.length === 0 ? 'incomplete' : verdictOf(now)
   const names = texts.map(one => one.file).join(', ')

@@ -1,13 +1,13 @@
 import { statusText, troublesIn, verdictOf } from '../../advise/status/status.ts'
 import { contentsOf } from '../../formats/input/archive.ts'
 import { textIn } from '../../formats/input/decoded.ts'
-import { bytesOf, plainHeadOf } from '../../formats/input/files.ts'
+import { bytesOf, decompressedHeadOf } from '../../formats/input/files.ts'
 import { type SupportKind, supportKind } from '../../formats/input/support.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes, misuse } from '../shared/verdict-code.ts'
-import { tellStatus } from './status.ts'
+import { reportStatus } from './status.ts'
 
-const most = { ofFile: 4 * 2 ** 20, files: 64 }
+const limits = { ofFile: 4 * 2 ** 20, files: 64 }
 
 /** Reports the status outputs in support archives, then passes one configuration file of each kind to `check`. */
 export async function checkSupport(
@@ -16,29 +16,29 @@ export async function checkSupport(
   check: (files: readonly string[]) => Promise<number>,
 ): Promise<number> {
   const { files, gaps } = await contentsOf(given, name => (supportKind(name) ?? 'log') !== 'log')
-  const open = [...gaps]
+  const problems = [...gaps]
   const of = (kind: SupportKind) => files.filter(one => supportKind(one) === kind)
   const textsOf = (kind: SupportKind) =>
     of(kind).flatMap((file, i) => {
       try {
-        if (i >= most.files) throw new Error(`only ${most.files} files of a kind are read`)
-        return { file, text: textIn(bytesOf(file, most.ofFile)) }
+        if (i >= limits.files) throw new Error(`only ${limits.files} files of a kind are read`)
+        return { file, text: textIn(bytesOf(file, limits.ofFile)) }
       } catch (error) {
-        open.push(`${file} was not read: ${(error as Error).message}`)
+        problems.push(`${file} was not read: ${(error as Error).message}`)
         return []
       }
     })
   const [statuses, confs, sbds] = [textsOf('status'), textsOf('corosync'), textsOf('sbd')]
   for (const [first, ...others] of [confs, sbds])
     for (const other of others.filter(one => settingsIn(one.text) !== settingsIn(first?.text ?? '')))
-      open.push(`${other.file} differs from ${first?.file}, and only that is checked`)
-  for (const one of open.slice(0, 20)) process.stderr.write(`muster: ${one}\n`)
+      problems.push(`${other.file} differs from ${first?.file}, and only that is checked`)
+  for (const one of problems.slice(0, 20)) process.stderr.write(`muster: ${one}\n`)
   const configured = sbds.filter(one => /^\s*SBD_/m.test(one.text))
   const chosen = [newest(of('cib')), confs[0]?.file, configured[0]?.file].flatMap(one => one ?? [])
   if (chosen.length + statuses.length === 0)
     return refuse(`${given.join(', ')} has no CIB, corosync.conf or status; for its logs use muster conform`)
-  const codes = [open.length > 0 ? exitCodes.incomplete : 0]
-  if (chosen.length === 0) codes.push(tellStatus(statuses, quiet))
+  const codes = [problems.length > 0 ? exitCodes.incomplete : 0]
+  if (chosen.length === 0) codes.push(reportStatus(statuses, quiet))
   else {
     const now = troublesIn(statuses)
     ;(quiet ? process.stderr : process.stdout).write(statusText(now))
@@ -54,7 +54,7 @@ function settingsIn(text: string): string {
 /** Selects the CIB with the highest version, in Pacemaker's order. The copy on disk has no status, and `num_updates` 0. */
 function newest(cibs: readonly string[]): string | undefined {
   const versions = cibs.map(file => {
-    const head = textIn(plainHeadOf(file, 4_096))
+    const head = textIn(decompressedHeadOf(file, 4_096))
     const parts = ['admin_epoch', 'epoch', 'num_updates'].map(name => new RegExp(`\\s${name}="(\\d+)"`).exec(head)?.[1])
     return { file, version: parts.map(one => (one ?? '').padStart(12, '0')).join('') }
   })

@@ -93,7 +93,7 @@ export async function runCluster(options: ClusterOptions, progress: (line: strin
   if (planned.refused) return { kind: 'refused', ...planned.refused }
   const cib = options.cib === undefined ? undefined : await loadCib(options.cib, membersOf(conf))
   if (cib && !cib.cluster) return { kind: 'refused', diagnostics: cib.diagnostics, why: cib.findings }
-  const directory = emptyFolder(options.directory)
+  const directory = prepareFolder(options.directory)
   if (typeof directory !== 'string')
     return { kind: 'refused', diagnostics: [], why: `muster cluster: ${directory.wrong}\n` }
   const repeat = repeatCommand(options, seed)
@@ -118,8 +118,8 @@ export async function runCluster(options: ClusterOptions, progress: (line: strin
   return { kind: 'ran', directory, seed, faults: planned.acts, repeat, run: ran, judgement }
 }
 
-function withViews(group: string, say: (line: string) => void): Pick<RunOptions, 'more' | 'beside'> {
-  return { more: ['--views', group], beside: nodes => viewMembers({ group, nodes, say }).close }
+function withViews(group: string, print: (line: string) => void): Pick<RunOptions, 'more' | 'beside'> {
+  return { more: ['--views', group], beside: nodes => viewMembers({ group, nodes, print }).close }
 }
 
 interface Plan {
@@ -161,10 +161,10 @@ function viewLine({ group, phase, reason, view, standing }: ViewStatus): string 
   return `    ${group}: ${state}, ${last}, its process ${standingLabels[standing]}\n`
 }
 
-const mark = 'muster-cluster.txt'
+const markerFile = 'muster-cluster.txt'
 
 /** Prepares the folder of a run. It removes the files of an earlier run, and refuses any other folder that is not empty. */
-function emptyFolder(wanted: string | undefined): string | { readonly wrong: string } {
+function prepareFolder(wanted: string | undefined): string | { readonly wrong: string } {
   const folder = wanted ?? mkdtempSync(path.join(tmpdir(), 'muster-'))
   try {
     makeTrustedFolder(folder)
@@ -172,10 +172,10 @@ function emptyFolder(wanted: string | undefined): string | { readonly wrong: str
     return { wrong: (error as Error).message }
   }
   const found = readdirSync(folder)
-  if (found.length > 0 && !found.includes(mark)) return { wrong: `${wanted} is neither empty nor from an earlier run` }
+  if (found.length > 0 && !found.includes(markerFile)) return { wrong: `${wanted} is neither empty nor from an earlier run` }
   for (const name of found)
     if (/^node-[0-9]+(\.jsonl)?$/.test(name)) rmSync(path.join(folder, name), { recursive: true })
-  writeFileSync(path.join(folder, mark), 'Left by muster cluster; the next run in this folder replaces it.\n')
+  writeFileSync(path.join(folder, markerFile), 'Left by muster cluster; the next run in this folder replaces it.\n')
   return folder
 }
 

@@ -10,77 +10,77 @@ export interface MembersOptions {
   readonly group: string
   readonly nodes: readonly { readonly id: number; readonly socket: string }[]
   /** Prints a progress line. */
-  readonly say: (line: string) => void
+  readonly print: (line: string) => void
 }
 
 /** The delay before a member reconnects to its node, in milliseconds. */
-const patience = 200
+const reconnectMs = 200
 
 /**
  * Each member outlives its node and rejoins with its state, which is its last view and the number of messages received. An evicted member
  * discards that state and joins again. In every view the lowest member sends one message.
  */
-export function viewMembers({ group, nodes, say }: MembersOptions): ViewMembers {
+export function viewMembers({ group, nodes, print }: MembersOptions): ViewMembers {
   const clients = new Map<number, ViewsClient>()
-  let over = false
+  let closing = false
 
-  async function live(id: number, socket: string): Promise<void> {
-    let remembers: ViewName | undefined
-    let heard = 0
-    const tell = (what: string) => say(`the process on node ${id}: ${what}`)
+  async function runMember(id: number, socket: string): Promise<void> {
+    let lastView: ViewName | undefined
+    let received = 0
+    const report = (what: string) => print(`the process on node ${id}: ${what}`)
 
-    function take(event: ViewsEvent): void {
+    function handleEvent(event: ViewsEvent): void {
       const client = clients.get(id)
-      if (event.event === 'message') heard++
-      const text = sayEvent(event, heard)
-      if (text !== undefined) tell(text)
+      if (event.event === 'message') received++
+      const text = eventText(event, received)
+      if (text !== undefined) report(text)
       if (event.event === 'view') {
-        remembers = event.view
+        lastView = event.view
         if (event.members[0]?.node === id)
           client?.send(Buffer.from(`of ${event.view.generation}`)).catch(() => undefined)
       }
       if (event.event !== 'evicted') return
-      remembers = undefined
-      heard = 0
+      lastView = undefined
+      received = 0
       client?.join(group).catch(() => undefined)
     }
 
-    while (!over) {
-      const client = await connectViews({ socket, onEvent: take }).catch(() => undefined)
+    while (!closing) {
+      const client = await connectViews({ socket, onEvent: handleEvent }).catch(() => undefined)
       if (client) {
         clients.set(id, client)
-        if (remembers) tell(`is back with the state of ${sayView(remembers)}`)
-        await client.join(group, remembers).catch((error: Error) => tell(error.message))
+        if (lastView) report(`is back with the state of ${viewText(lastView)}`)
+        await client.join(group, lastView).catch((error: Error) => report(error.message))
         await client.closed
         clients.delete(id)
-        if (!over) tell('its node is gone')
+        if (!closing) report('its node is gone')
       }
-      await new Promise(resolve => setTimeout(resolve, patience))
+      await new Promise(resolve => setTimeout(resolve, reconnectMs))
     }
   }
 
-  const lives = nodes.map(({ id, socket }) => live(id, socket))
+  const running = nodes.map(({ id, socket }) => runMember(id, socket))
   return {
     close: async () => {
-      over = true
+      closing = true
       await Promise.all([...clients.values()].map(client => client.close()))
-      await Promise.all(lives)
+      await Promise.all(running)
     },
   }
 }
 
-function sayEvent(event: ViewsEvent, heard: number): string | undefined {
+function eventText(event: ViewsEvent, received: number): string | undefined {
   switch (event.event) {
     case 'view': {
       const names = (nodes: readonly number[], what: string) => (nodes.length > 0 ? `, ${what} ${nodes.join(' ')}` : '')
       const members = event.members.map(one => one.node).join(' ')
       const changes = names(event.joined, 'joined') + names(event.left, 'left')
-      return `${sayView(event.view)} of ${members}${changes}`
+      return `${viewText(event.view)} of ${members}${changes}`
     }
     case 'blocked':
       return event.reason === 'nobody' ? undefined : `blocked: ${event.reason}`
     case 'evicted':
-      return `evicted (${event.reason}) by ${sayView(event.by)}; discards the messages it received (${heard}) and restarts`
+      return `evicted (${event.reason}) by ${viewText(event.by)}; discards the messages it received (${received}) and restarts`
     case 'unsent':
       return `${event.count} of its messages were not sent`
     default:
@@ -88,6 +88,6 @@ function sayEvent(event: ViewsEvent, heard: number): string | undefined {
   }
 }
 
-function sayView({ lineage, generation }: ViewName): string {
+function viewText({ lineage, generation }: ViewName): string {
   return `view ${generation} of lineage ${lineage}`
 }

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander'
-import { json, leave, promises, repeated, spec, Verb, wholeNumber } from './verb.ts'
+import { json, promises, repeated, setExitCode, spec, Verb, wholeNumber } from './verb.ts'
 
 export const check: Verb = new Verb(
   'check [targets...]',
@@ -62,7 +62,7 @@ export const check: Verb = new Verb(
   .option('--resume <file>', 'resume from a checkpoint')
   .option('--nightly', 'check the shipped models of over a million states, which are skipped by default')
   .option('--expect', 'exit 0 if every model matches its `expect`, otherwise 1')
-  .action(async (targets, options) => leave((await import('../check/check.ts')).run(targets, options)))
+  .action(async (targets, options) => setExitCode((await import('../check/check.ts')).run(targets, options)))
 
 function workers(text: string): number {
   const value = wholeNumber(text)

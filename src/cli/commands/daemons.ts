@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander'
-import { json, leave, promises, Verb, wholeNumber } from './verb.ts'
+import { json, promises, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 function daemon(verb: Verb): Verb {
   return verb
@@ -59,7 +59,7 @@ export const node: Verb = daemon(
   .option('--replication <file>', 'for a booth.conf: what this site replicates and accepts, and its own values')
   .action(async options => {
     const { loadFrugally } = await import('../node/engine.ts')
-    return leave((await loadFrugally(() => import('../node/node.ts'))).run(options))
+    return setExitCode((await loadFrugally(() => import('../node/node.ts'))).run(options))
   })
 
 export const satellite: Verb = daemon(
@@ -73,7 +73,7 @@ export const satellite: Verb = daemon(
     .option('--metrics <[address:]port>', 'serve Prometheus metrics at /metrics (default address: loopback)')
     .option('--resources', "run the resources that the ring's CIB places here")
     .option('--corosync-ipc', "serve corosync's client libraries, except libvotequorum"),
-).action(async options => leave((await import('../satellite.ts')).run(options)))
+).action(async options => setExitCode((await import('../satellite.ts')).run(options)))
 
 export const cluster: Verb = new Verb(
   'cluster',
@@ -93,9 +93,9 @@ export const cluster: Verb = new Verb(
   .option('--mutant <name>', 'with --simulate: run with this protocol fault from spec/mutants')
   .option(...json)
   .action(async (options, verb) => {
-    if (options.simulate) return leave((await import('../cluster/simulate.ts')).run(options))
+    if (options.simulate) return setExitCode((await import('../cluster/simulate.ts')).run(options))
     if (options.config === undefined) verb.error("error: required option '--config <file>' not specified")
     for (const flag of ['runs', 'logs', 'mutant'])
       if (flag in options) verb.error(`error: --${flag} requires --simulate`)
-    return leave((await import('../cluster/cluster.ts')).run(options))
+    return setExitCode((await import('../cluster/cluster.ts')).run(options))
   })

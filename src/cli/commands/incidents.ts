@@ -1,4 +1,4 @@
-import { json, leave, repeated, spec, Verb } from './verb.ts'
+import { json, repeated, setExitCode, spec, Verb } from './verb.ts'
 
 export const conform: Verb = new Verb(
   'conform [files...]',
@@ -20,7 +20,7 @@ export const conform: Verb = new Verb(
   .option('--app <file>', "module that implements the spec's extern functions, as for run")
   .option('--map <file>', "mapping from the names in a program's plain traces to those of the spec")
   .option('--schema', 'print the JSON Schema of trace files')
-  .action(async (files, options) => leave((await import('../conform/conform.ts')).run(files, options)))
+  .action(async (files, options) => setExitCode((await import('../conform/conform.ts')).run(files, options)))
 
 export const show: Verb = new Verb(
   'show <files...>',
@@ -28,4 +28,4 @@ export const show: Verb = new Verb(
   'muster show traces/split-and-heal.accepted.jsonl --report html=run.html',
 )
   .option('--report <format[=file]>', 'html, shiviz or mermaid; may be repeated', repeated, [])
-  .action(async (files, options) => leave((await import('../show.ts')).run(files, options)))
+  .action(async (files, options) => setExitCode((await import('../show.ts')).run(files, options)))

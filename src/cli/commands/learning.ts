@@ -1,4 +1,4 @@
-import { json, leave, Verb } from './verb.ts'
+import { json, setExitCode, Verb } from './verb.ts'
 
 export const tour: Verb = new Verb(
   'tour',
@@ -6,8 +6,8 @@ export const tour: Verb = new Verb(
   'muster tour',
 )
   .option(...json)
-  .action(async options => leave((await import('../tour/tour.ts')).run(options)))
+  .action(async options => setExitCode((await import('../tour/tour.ts')).run(options)))
 
 export const explain: Verb = new Verb('explain <code>', 'explain a diagnostic code', 'muster explain MU012').action(
-  async code => leave((await import('../explain.ts')).run(code)),
+  async code => setExitCode((await import('../explain.ts')).run(code)),
 )

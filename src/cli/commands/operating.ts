@@ -1,6 +1,6 @@
 import type { DaemonKind } from '../../runtime/control/state-folder.ts'
 import { refuse } from '../shared/refuse.ts'
-import { json, leave, Verb, wholeNumber } from './verb.ts'
+import { json, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 export const state = [
   '--state <folder>',
@@ -15,7 +15,7 @@ export const status: Verb = new Verb(
 )
   .option(...state)
   .option(...json)
-  .action(async options => leave(withState(options, (await import('../status.ts')).run)))
+  .action(async options => setExitCode(withState(options, (await import('../status.ts')).run)))
 
 export const quorum: Verb = new Verb(
   'quorum',
@@ -29,7 +29,7 @@ export const quorum: Verb = new Verb(
   .option('--node <nodeid>', 'the node for --votes (default: the local node)', wholeNumber)
   .option('--cancel-wait-for-all', 'cancel wait_for_all on all nodes')
   .option(...json)
-  .action(async options => leave(withState(options, (await import('../quorum.ts')).run)))
+  .action(async options => setExitCode(withState(options, (await import('../quorum.ts')).run)))
 
 export const satellites: Verb = new Verb(
   'satellites <action> [operands...]',
@@ -42,7 +42,7 @@ export const satellites: Verb = new Verb(
   .option('--timeout <seconds>', 'how long to wait for the satellites that move (default: 60)', wholeNumber)
   .option(...json)
   .action(async (action, operands, options) =>
-    leave(withState(options, async all => (await import('../satellites.ts')).run(action, operands, all), ['node'])),
+    setExitCode(withState(options, async all => (await import('../satellites.ts')).run(action, operands, all), ['node'])),
   )
 
 export const reload: Verb = new Verb(
@@ -51,7 +51,7 @@ export const reload: Verb = new Verb(
   'muster reload --state /var/lib/muster/1',
 )
   .option(...state)
-  .action(async options => leave(withState(options, (await import('../reload.ts')).run)))
+  .action(async options => setExitCode(withState(options, (await import('../reload.ts')).run)))
 
 /** Fills in the default of `--state`. */
 export async function withState<T extends { readonly state: string }>(

@@ -1,4 +1,4 @@
-import { json, leave, repeated, Verb } from './verb.ts'
+import { json, repeated, setExitCode, Verb } from './verb.ts'
 
 /** The short options are those of crm_simulate, so that a script can call either program. */
 export const policy: Verb = new Verb(
@@ -34,4 +34,4 @@ export const policy: Verb = new Verb(
   .option('-O, --save-output <file>', 'write the CIB that results from --simulate')
   .option('-G, --save-graph <file>', 'write the transition graph as XML')
   .option('-D, --save-dotfile <file>', 'write the transition graph as DOT')
-  .action(async (cib, options) => leave((await import('../policy/policy.ts')).run(cib, options)))
+  .action(async (cib, options) => setExitCode((await import('../policy/policy.ts')).run(cib, options)))

@@ -1,16 +1,16 @@
-import { json, leave, repeated, spec, Verb, wholeNumber } from './verb.ts'
+import { json, repeated, setExitCode, spec, Verb, wholeNumber } from './verb.ts'
 
 export const newProject: Verb = new Verb(
   'new <folder>',
   'create a project for your own protocol',
   'muster new lock',
-).action(async folder => leave((await import('../new.ts')).run(folder)))
+).action(async folder => setExitCode((await import('../new.ts')).run(folder)))
 
 export const test: Verb = new Verb('test', "check a project's models, scenarios, mutants and traces", 'muster test')
   .option('--app <module>', 'for traces: JavaScript module that exports `externs`')
   .option('--map <file>', "for traces: mapping from a program's names to those of the spec")
   .option(...spec)
-  .action(async options => leave((await import('../test/project.ts')).run(options)))
+  .action(async options => setExitCode((await import('../test/project.ts')).run(options)))
 
 export const simulate: Verb = new Verb(
   'simulate <models...>',
@@ -24,7 +24,7 @@ export const simulate: Verb = new Verb(
   .option('--max-memory <mb>', 'stop when the walks use this many MB', wholeNumber)
   .option(...spec)
   .option(...json)
-  .action(async (models, options) => leave((await import('../simulate/simulate.ts')).run(models, options)))
+  .action(async (models, options) => setExitCode((await import('../simulate/simulate.ts')).run(models, options)))
 
 export const mutate: Verb = new Verb(
   'mutate <machines...>',
@@ -38,7 +38,7 @@ export const mutate: Verb = new Verb(
   .option('--max-states <n>', 'use only models that expect at most this many states', wholeNumber)
   .option(...spec)
   .option(...json)
-  .action(async (machines, options) => leave((await import('../mutate/mutate.ts')).run(machines, options)))
+  .action(async (machines, options) => setExitCode((await import('../mutate/mutate.ts')).run(machines, options)))
 
 export const gen: Verb = new Verb(
   'gen',
@@ -50,7 +50,7 @@ export const gen: Verb = new Verb(
   .option('--out <folder>', 'output folder (default: gen/, or with --tla the current folder)')
   .option(...spec)
   .action(async ({ tla, ...options }) =>
-    leave(
+    setExitCode(
       tla === undefined
         ? (await import('../gen/gen.ts')).run(options)
         : (await import('../gen/tla.ts')).run(tla, options.out ?? '.', options.spec),
@@ -59,9 +59,9 @@ export const gen: Verb = new Verb(
 
 export const fmt: Verb = new Verb('fmt [files...]', "format specs (default: the project's)", 'muster fmt spec/evs.mu')
   .option('--check', 'write nothing; list unformatted files and exit 1 if there are any')
-  .action(async (files, options) => leave((await import('../fmt.ts')).run(files, options)))
+  .action(async (files, options) => setExitCode((await import('../fmt.ts')).run(files, options)))
 
 export const lsp: Verb = new Verb('lsp', 'run the language server for editors', 'muster lsp')
   .option('--stdio', 'use standard input and output (the default)')
   .option('--clientProcessId <pid>', 'exit when this process exits')
-  .action(async () => leave((await import('../lsp.ts')).run()))
+  .action(async () => setExitCode((await import('../lsp.ts')).run()))

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option } from 'commander'
 import { state, watch, withState } from './operating.ts'
-import { json, leave, refusingRepeats, Verb, wholeNumber } from './verb.ts'
+import { json, refusingRepeats, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 function seconds(text: string): number {
   const value = wholeNumber(text)
@@ -62,7 +62,7 @@ export const resources: Verb = forAnyChange(
     .option('--fence-history', 'list completed, failed and pending fencing'),
 ).action(async (pairs, options) => {
   const { run } = await import('../resources/resources.ts')
-  return leave(withState(options, given => run(given, pairs), ['node']))
+  return setExitCode(withState(options, given => run(given, pairs), ['node']))
 })
 
 export const cib: Verb = forAnyChange(
@@ -85,4 +85,4 @@ export const cib: Verb = forAnyChange(
     .option('--if-epoch <n>', 'refuse the change unless the CIB has this epoch', wholeNumber)
     .option('--force', 'accept agents that this node lacks, and skip the version check unless --if-epoch is given')
     .option('--message <text>', 'describe the change for the history'),
-).action(async options => leave(withState(options, (await import('../resources/cib.ts')).run, ['node'])))
+).action(async options => setExitCode(withState(options, (await import('../resources/cib.ts')).run, ['node'])))

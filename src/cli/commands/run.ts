@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander'
-import { leave, repeated, spec, Verb, wholeNumber } from './verb.ts'
+import { repeated, setExitCode, spec, Verb, wholeNumber } from './verb.ts'
 
 function seconds(text: string): number {
   const ms = Math.round(Number(text.replace(/s$/, '')) * 1000)
@@ -50,4 +50,4 @@ export const run: Verb = new Verb(
   .addOption(simulated('--runs <n>', 'number of runs (default: 100)').argParser(wholeNumber))
   .addOption(simulated('--max-seconds <s>', 'start no further run after this long').argParser(wholeNumber))
   .addOption(simulated('--operator', "send the signals of the world's operator even with --app"))
-  .action(async (model, options) => leave((await import('../run/run.ts')).run(model, options)))
+  .action(async (model, options) => setExitCode((await import('../run/run.ts')).run(model, options)))

@@ -1,5 +1,5 @@
 import { state, withState } from './operating.ts'
-import { json, leave, Verb } from './verb.ts'
+import { json, setExitCode, Verb } from './verb.ts'
 
 export const ticket: Verb = new Verb(
   'ticket <action> [operands...]',
@@ -15,7 +15,7 @@ export const ticket: Verb = new Verb(
   .option('--force', "replicate: overwrite another site's own changes")
   .option(...json)
   .action(async (action, operands, options) =>
-    leave(
+    setExitCode(
       withState(options, async all => (await import('../ticket/ticket.ts')).run(action, operands, all), ['ticket']),
     ),
   )

@@ -1,5 +1,5 @@
 import { Option } from 'commander'
-import { leave, Verb } from './verb.ts'
+import { setExitCode, Verb } from './verb.ts'
 
 export const tools: Verb = new Verb(
   'tools',
@@ -11,4 +11,4 @@ export const tools: Verb = new Verb(
   .option('--remove', "restore Pacemaker's tools")
   .option('--folder <folder>', 'where the tools are', '/usr/sbin')
   .option('--state <folder>', 'state folder of the node that the wrappers call (default: the installed one)')
-  .action(async options => leave((await import('../tools.ts')).run(options)))
+  .action(async options => setExitCode((await import('../tools.ts')).run(options)))

@@ -16,7 +16,7 @@ export class Verb extends Command {
 }
 
 /** Sets the exit code rather than exiting, so that buffered output is still written. */
-export async function leave(code: Promise<number>): Promise<void> {
+export async function setExitCode(code: Promise<number>): Promise<void> {
   process.exitCode = await code
 }
 

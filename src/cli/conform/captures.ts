@@ -32,8 +32,8 @@ export async function conformCaptures(
     process.stderr.write(`muster: --authkey ${read.find(one => typeof one === 'string')}\n`)
     return 4
   }
-  const laws = await wireLawsOf(program)
-  if (!laws) {
+  const monitor = await wireLawsOf(program)
+  if (!monitor) {
     process.stderr.write('muster: these specs have no monitor WireLaws, which is needed to check captures\n')
     return 4
   }
@@ -42,23 +42,23 @@ export async function conformCaptures(
     const bytes = readFileSync(file)
     const booth = tickets && boothIn(readCapture(bytes))
     if (booth && (booth.length > 0 || conf)) return { file, ...checkTickets(booth, tickets, conf) }
-    const judged = checkCaptureFile(bytes, laws, keys)
-    const explains = explain && !('merged' in judged)
+    const checked = checkCaptureFile(bytes, monitor, keys)
+    const explains = explain && !('merged' in checked)
     const explanation = explains
       ? {
           explanation: {
-            ...explainCapture(() => readRing(bytes, keys), laws.evs),
-            ...(judged.knet && { begin: judged.knet.begin }),
+            ...explainCapture(() => readRing(bytes, keys), monitor.evs),
+            ...(checked.knet && { begin: checked.knet.begin }),
           },
         }
       : {}
-    return { file, ...judged, ...explanation }
+    return { file, ...checked, ...explanation }
   })
-  const told = all.map(
+  const reports = all.map(
     one => reportCapture(one) + (one.explanation ? reportExplanation({ file: one.file, ...one.explanation }) : ''),
   )
   const captures = all.map(one => (one.explanation ? { ...one, explanation: explanationJson(one.explanation) } : one))
-  process.stdout.write(json ? `${JSON.stringify({ version: 1, captures }, null, 2)}\n` : told.join(''))
+  process.stdout.write(json ? `${JSON.stringify({ version: 1, captures }, null, 2)}\n` : reports.join(''))
   const judgements = all.flatMap(one => [one.judgement, ...(one.explanation ? [one.explanation.judgement] : [])])
   if (judgements.includes('rejected')) return exitCodes.rejected
   return judgements.some(one => one === 'undetermined' || one === 'partly explained') ? exitCodes.undetermined : 0

@@ -14,7 +14,7 @@ import { conformLogs, incidentIn } from './logs.ts'
 import type { ConformOptions } from './options.ts'
 import type { InputSources } from './replays.ts'
 import { conformSupport } from './support.ts'
-import { judgeTraces, programOf } from './traces.ts'
+import { checkTraceFiles, programOf } from './traces.ts'
 
 /**
  * `muster conform`: checks the traces of one run or the logs of one cluster together, or each packet capture separately. The content of
@@ -32,20 +32,20 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
     )
     return 4
   }
-  return await withFiles(files, async (kept, nameOf) => {
-    const series = kept.some(isArchive) ? undefined : seriesIn(kept)
-    const ofReports = () => conformSupport(kept, (logs, sources) => judgeLogs(logs, options, nameOf, sources))
+  return await withFiles(files, async (paths, nameOf) => {
+    const series = paths.some(isArchive) ? undefined : seriesIn(paths)
+    const conformReports = () => conformSupport(paths, (logs, sources) => conformLogFiles(logs, options, nameOf, sources))
     if (!series)
-      return await (kept.some(one => isFolder(one) || isArchive(one)) ? ofReports() : judge(kept, options, nameOf))
+      return await (paths.some(one => isFolder(one) || isArchive(one)) ? conformReports() : conformFiles(paths, options, nameOf))
     const other = (['app', 'authkey', 'config', 'explain', 'map', 'mixed', 'model', 'spec'] as const).find(
       name => options[name],
     )
     if (other !== undefined) return misuse(`muster: --${other} does not apply to pe-input files\n`)
     // The incident is reported first, but only the transitions determine the verdict.
     let incident: Incident | undefined
-    if (series.logs.length > 0 && !options.json && kept.every(isReport)) await ofReports()
+    if (series.logs.length > 0 && !options.json && paths.every(isReport)) await conformReports()
     else if (series.logs.length > 0)
-      await conformSupport(kept, async (logs, sources) => {
+      await conformSupport(paths, async (logs, sources) => {
         incident = await incidentIn(logs.map(logFileOf), nameOf, sources)
         return 0
       })
@@ -53,7 +53,7 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
   })
 }
 
-async function judge(
+async function conformFiles(
   files: readonly string[],
   options: ConformOptions,
   nameOf: (file: string) => string,
@@ -90,7 +90,7 @@ async function judge(
   }
   if (kind === 'trace') return await conformTraces(files, options, nameOf)
   if (kind === 'log') {
-    const code = await judgeLogs(files, options, nameOf)
+    const code = await conformLogFiles(files, options, nameOf)
     const both = files.map(one => logFileOf(one).file).find(hasStatus)
     if (both !== undefined) {
       const name = nameOf(both) === '-' ? 'standard input' : nameOf(both)
@@ -103,7 +103,7 @@ async function judge(
   return (await import('./captures.ts')).conformCaptures(files, program, options)
 }
 
-async function judgeLogs(
+async function conformLogFiles(
   files: readonly string[],
   options: ConformOptions,
   nameOf: (file: string) => string,
@@ -128,7 +128,7 @@ async function conformTraces(
   options: ConformOptions,
   nameOf: (file: string) => string,
 ): Promise<number> {
-  const judgement = await judgeTraces(files, options)
+  const judgement = await checkTraceFiles(files, options)
   if (typeof judgement === 'string') return misuse(judgement)
   const text = options.json ? `${JSON.stringify({ version: 1, ...judgement }, null, 2)}\n` : report(judgement)
   process.stdout.write(files.reduce((all, file) => all.replaceAll(file, () => nameOf(file)), text))

@@ -9,7 +9,7 @@ import type { TProgram } from '../../lang/typed.ts'
 import { type Incident, incidentOf, incidentReader } from '../../logs/incident/incident.ts'
 import { reportIncident } from '../../logs/incident/report.ts'
 import { ringTellers, type Teller } from '../../logs/tellers.ts'
-import { type LogFile, tellersIn } from '../shared/read-logs.ts'
+import { type LogFile, readLogSources } from '../shared/read-logs.ts'
 import { type InputSources, withReplays } from './replays.ts'
 
 export interface LogOptions {
@@ -33,13 +33,13 @@ export async function conformLogs(
     process.stderr.write(renderDiagnostics(read.diagnostics, config ?? '', read.text))
     return 4
   }
-  const tellers = await tellersIn(files, read?.conf, nameOf)
-  if (typeof tellers === 'string') return misuse(tellers)
-  const reader = incidentReader(tellers)
-  const rings = ringTellers(tellers)
+  const logSources = await readLogSources(files, read?.conf, nameOf)
+  if (typeof logSources === 'string') return misuse(logSources)
+  const reader = incidentReader(logSources)
+  const rings = ringTellers(logSources)
   const logs = reader.rings.map(({ teller, texts }) => nodeLogs(teller, texts))
   const judgement = withOpenNodes(await judgeLogs(logs, laws, read?.conf), rings)
-  const incident = await withReplays(await reader.incident(), tellers, sources)
+  const incident = await withReplays(await reader.incident(), logSources, sources)
   const survival = read?.conf && incident.events.some(({ left }) => left) ? await survivalOf(read.conf) : undefined
   const survives = survival ? survivalText(survival) : []
   process.stdout.write(
@@ -59,8 +59,8 @@ export async function incidentIn(
   nameOf: LogOptions['nameOf'],
   sources: InputSources,
 ): Promise<Incident | undefined> {
-  const tellers = await tellersIn(files, undefined, nameOf)
-  return typeof tellers === 'string' ? undefined : await withReplays(await incidentOf(tellers), tellers, sources)
+  const logSources = await readLogSources(files, undefined, nameOf)
+  return typeof logSources === 'string' ? undefined : await withReplays(await incidentOf(logSources), logSources, sources)
 }
 
 const noRings = "undetermined: corosync's protocol was not checked, since these logs have no lines of corosync\n"
@@ -74,8 +74,8 @@ function nodeLogs({ node, logs }: Teller, texts: NodeLogs['texts']): NodeLogs {
   return { node, texts, tellsStarts: logs.some(({ tellsStarts }) => tellsStarts) }
 }
 
-function withOpenNodes(judgement: LogJudgement, tellers: readonly Teller[]): LogJudgement {
-  const open = tellers.filter(({ known }) => !known)
+function withOpenNodes(judgement: LogJudgement, logSources: readonly Teller[]): LogJudgement {
+  const open = logSources.filter(({ known }) => !known)
   const notes = open.map(({ logs, node, maybe }) => {
     const [{ text, host } = { text: { file: '' }, host: undefined }] = logs
     return `properties that depend on the log being from node ${node}: ${host ?? text.file} may be ${maybe.length === 0 || maybe.length > 6 ? 'another one' : maybe.join(' or ')}`

@@ -7,7 +7,7 @@ import { Intractable } from '../../policy/intractable.ts'
 import { openCib } from '../shared/load-cib.ts'
 
 /** Each node numbers its own pe-input files, so a report can have several with one name. */
-const mostOfName = 32
+const maxCandidates = 32
 
 /** Replays a decision from each candidate file until one matches the log. Otherwise a mismatch takes precedence. */
 export async function outcomeOf(
@@ -16,7 +16,7 @@ export async function outcomeOf(
   logOf: () => Promise<TransitionLog>,
 ): Promise<Outcome> {
   let best: Outcome = { result: 'missing', problems: [], causes: [] }
-  for (const file of files.slice(0, mostOfName)) {
+  for (const file of files.slice(0, maxCandidates)) {
     const outcome = await attempt(decision, file, logOf)
     if (outcome?.result === 'matches') return outcome
     if (outcome && best.result !== 'differs') best = outcome

@@ -16,22 +16,22 @@ export interface InputSources {
 }
 
 /** Only the first answers are replayed, since each replay may take seconds. */
-const mostReplayed = 5
+const maxReplays = 5
 
 /** Replays the scheduler decisions behind the incident's answers, where their pe-input files are found. */
 export async function withReplays(
   incident: Incident,
-  tellers: readonly Teller[],
+  logSources: readonly Teller[],
   sources: InputSources,
 ): Promise<Incident> {
   const decisions = incident.answers.map((one, i) =>
-    i < mostReplayed ? decisionOf(one, incident.timeline) : undefined,
+    i < maxReplays ? decisionOf(one, incident.timeline) : undefined,
   )
   const wanted = new Set(decisions.flatMap(one => inputName(one?.saved.name ?? '') ?? []))
   if (wanted.size === 0) return incident
   const isWanted = (file: string) => wanted.has(inputName(file) ?? '') && isSavedInput(file)
   const found = [...sources.files.filter(isWanted), ...(await contentsOf(sources.reports, isWanted)).files]
-  const logs = tellers.flatMap(one => one.logs.map(log => log.text))
+  const logs = logSources.flatMap(one => one.logs.map(log => log.text))
   const read = new Map<string, Promise<TransitionLog>>()
   const answers: ReplayedAnswer[] = [...incident.answers]
   for (const [i, answer] of incident.answers.entries()) {
@@ -39,7 +39,7 @@ export async function withReplays(
     const text = logs.find(({ file }) => file === decision?.saved.told.file)
     if (!decision || !text) continue
     const { name } = decision.saved
-    const files = [...found.filter(one => inputName(one) === inputName(name)), ...beside(text.file, name)]
+    const files = [...found.filter(one => inputName(one) === inputName(name)), ...inputsNearLog(text.file, name)]
     const logOf = () => {
       const log = read.get(text.file) ?? transitionsIn({ file: text.file, pieces: text.pieces }, wanted)
       read.set(text.file, log)
@@ -56,7 +56,7 @@ export async function withReplays(
 const missing: Outcome = { result: 'missing', problems: [], causes: [] }
 
 /** Finds a pe-input file in the log's folder, in its subfolder `pengine`, and in `var/lib` if the log is under `var/log`. */
-function beside(log: string, name: string): readonly string[] {
+function inputsNearLog(log: string, name: string): readonly string[] {
   const folder = path.dirname(log)
   const variable = /^(.*\/var)\/log(?:\/|$)/.exec(path.resolve(folder))?.[1]
   const folders = [folder, path.join(folder, 'pengine'), ...(variable ? [`${variable}/lib/pacemaker/pengine`] : [])]

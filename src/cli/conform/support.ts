@@ -12,17 +12,17 @@ import type { InputSources } from './replays.ts'
  */
 export async function conformSupport(
   given: readonly string[],
-  judge: (logs: readonly string[], sources: InputSources, gaps: readonly string[]) => Promise<number>,
+  check: (logs: readonly string[], sources: InputSources, gaps: readonly string[]) => Promise<number>,
 ): Promise<number> {
   const reports = given.filter(one => isFolder(one) || isArchive(one))
-  const keeping = { reduce: sieved, spare: isSavedInput, anyName: true }
-  const { files, gaps, spare } = await contentsOf(reports, name => supportKind(name) === 'log', archiveLimits, keeping)
+  const options = { reduce: sieved, spare: isSavedInput, anyName: true }
+  const { files, gaps, spare } = await contentsOf(reports, name => supportKind(name) === 'log', archiveLimits, options)
   for (const gap of gaps) process.stderr.write(`muster: ${gap}\n`)
   const others = given.filter(one => !reports.includes(one))
   const logs = [...files, ...others.filter(one => inputName(one) === undefined)]
   if (logs.length === 0)
     return refuse(`no log of a cluster was found in ${reports.join(', ')}; for configurations use muster check`)
   const inputs = [...others.filter(isSavedInput), ...(spare ?? [])]
-  const code = await judge(logs, { files: inputs, reports: spare ? [] : reports }, gaps)
+  const code = await check(logs, { files: inputs, reports: spare ? [] : reports }, gaps)
   return code === exitCodes.accepted && gaps.length > 0 ? exitCodes.undetermined : code
 }

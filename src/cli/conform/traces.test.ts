@@ -5,7 +5,7 @@ import { afterAll, expect, test, vi } from 'vitest'
 import { specsOf } from '../../../conformance/checker/traces/testing/runs.ts'
 import { initialState, nodeStep } from '../../core/stack.ts'
 import { recorder } from '../../trace/record.ts'
-import { judgeTraces } from './traces.ts'
+import { checkTraceFiles } from './traces.ts'
 
 const project = mkdtempSync(path.join(tmpdir(), 'muster-conform-'))
 mkdirSync(path.join(project, 'spec'))
@@ -39,7 +39,7 @@ test('in a project, a trace of an earlier spec is checked against the current on
     ['6 * 9', 'rejected'],
   ] as const) {
     write('spec/m.mu', spec(answer))
-    expect(await judgeTraces([trace])).toMatchObject({ judgement })
+    expect(await checkTraceFiles([trace])).toMatchObject({ judgement })
   }
 })
 
@@ -49,7 +49,7 @@ test('a step that needs an extern function is undetermined until --app gives it'
     'plain.jsonl',
     '{"node":1,"event":"start"}\n{"node":1,"event":"emit","name":"Answer","fields":{"n":42}}',
   )
-  expect(await judgeTraces([trace], { spec: folder })).toMatchObject({ reasons: [expect.stringContaining('--app')] })
+  expect(await checkTraceFiles([trace], { spec: folder })).toMatchObject({ reasons: [expect.stringContaining('--app')] })
   const app = write('app.mjs', 'export const externs = { oracle: n => 7 * n }')
-  expect(await judgeTraces([trace], { spec: folder, app })).toMatchObject({ judgement: 'accepted' })
+  expect(await checkTraceFiles([trace], { spec: folder, app })).toMatchObject({ judgement: 'accepted' })
 })

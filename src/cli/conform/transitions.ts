@@ -27,18 +27,18 @@ export async function conformTransitions(
       return refuse(`muster: the log ${nameOf(file)} cannot be read: ${(error as Error).message}\n`)
     }
   const named = new Set(logs.flatMap(log => log.transitions.map(one => one.input)))
-  const judged: (readonly JudgedTransition[])[] = []
+  const checked: (readonly JudgedTransition[])[] = []
   for (const input of inputs.filter(one => named.has(inputName(one) ?? ''))) {
     const { root, findings } = await openCib(input)
     if (!root) return refuse(findings)
     try {
-      for (const log of logs) judged.push(checkTransitions(input, root, log))
+      for (const log of logs) checked.push(checkTransitions(input, root, log))
     } catch (error) {
       if (error instanceof Intractable) return refuse(`muster: ${input}: ${error.message}\n`)
       throw error
     }
   }
-  const series = seriesOf(inputs, logs, judged.flat())
+  const series = seriesOf(inputs, logs, checked.flat())
   process.stdout.write(
     json
       ? `${JSON.stringify({ version: 1, ...series, incident }, null, 2)}\n`

@@ -25,10 +25,10 @@ export function handlerRunner({ commands, address, name, file }: HandlerOptions)
       ...{ BOOTH_TICKET: ticket, BOOTH_LOCAL: address, BOOTH_CONF_NAME: name, BOOTH_CONF_PATH: path.resolve(file) },
       BOOTH_TICKET_EXPIRES: String(expires),
     }
-    const leash = { system: realAgents, until: realAgents.clock.now() + week, signal, holds: (): void => undefined }
+    const supervision = { system: realAgents, until: realAgents.clock.now() + week, signal, holds: (): void => undefined }
     try {
       for (const program of programsOf(path.resolve(target))) {
-        const failure = failureOf(await runProgram({ file: program, args, env }, leash))
+        const failure = failureOf(await runProgram({ file: program, args, env }, supervision))
         if (failure !== undefined) return `${printable(program)} ${failure}`
       }
       return undefined
@@ -47,8 +47,8 @@ function programsOf(target: string): readonly string[] {
 function failureOf(outcome: Outcome): string | undefined {
   switch (outcome.kind) {
     case 'exited': {
-      const said = printable(outcome.errors.trim().split('\n').at(-1) ?? '').slice(0, 200)
-      return outcome.code === 0 ? undefined : `exited with ${outcome.code}${said && `: ${said}`}`
+      const lastLine = printable(outcome.errors.trim().split('\n').at(-1) ?? '').slice(0, 200)
+      return outcome.code === 0 ? undefined : `exited with ${outcome.code}${lastLine && `: ${lastLine}`}`
     }
     case 'killed':
       return `was killed by ${outcome.by}`

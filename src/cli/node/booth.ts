@@ -13,7 +13,7 @@ import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
-import { exitCodeOf, logger, ownOf, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
 import { loadBooth } from '../shared/load-booth.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
@@ -79,11 +79,11 @@ export async function run(options: NodeOptions): Promise<number> {
   }
 }
 
-type Own = { readonly id: NodeId; readonly ip: string; readonly role: 'site' | 'arbitrator'; readonly port: number }
+type LocalMember = { readonly id: NodeId; readonly ip: string; readonly role: 'site' | 'arbitrator'; readonly port: number }
 
-function ownMember({ file, members }: BoothConf, place: number | undefined): Own | string {
-  const own = members[place === undefined ? (ownOf(members.map(({ ip }, i) => [i, ip ?? ''])) ?? -1) : place - 1]
-  return own ? (own as Own) : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
+function ownMember({ file, members }: BoothConf, position: number | undefined): LocalMember | string {
+  const own = members[position === undefined ? (localNodeOf(members.map(({ ip }, i) => [i, ip ?? ''])) ?? -1) : position - 1]
+  return own ? (own as LocalMember) : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
 }
 
 /** Points at the line of the option that the reason names, or else at the line of the ticket. */

@@ -24,12 +24,12 @@ import { withKey } from '../../runtime/satellites/listing.ts'
 import { parentConfig } from '../../runtime/satellites/parenthood.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
-import { exitCodeOf, logger, ownOf, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { optimiseForTraffic } from './engine.ts'
 import { withDefaults } from './installed.ts'
 import type { NodeOptions } from './options.ts'
-import { listedMembers, loaded, type Running, rereading } from './reread.ts'
+import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
 import { satellitesOf } from './satellites.ts'
 import { logStalls } from './stalls.ts'
 import { watchdogOf } from './watchdog.ts'
@@ -64,20 +64,20 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   process.stderr.write(renderDiagnostics([...diagnostics, ...unused], options.config, text))
   if (!conf) return misuse
   const addresses = await resolveAddresses(conf.nodes, spokenKnet(conf)?.family)
-  const self = options.id ?? ownOf(addresses) ?? namedAsHost(conf)
+  const self = options.id ?? localNodeOf(addresses) ?? namedAsHost(conf)
   if (self === undefined || !addresses.has(self)) return fail(noSuchNode(conf, options), misuse)
   const views = viewGroup(options, conf)
   if (views && 'wrong' in views) return fail(views.wrong, misuse)
-  const beyond =
+  const satelliteList =
     options.satellites === undefined && !conf.satellites ? undefined : satellitesOf(conf, options.satellites)
-  if (beyond && 'wrong' in beyond) return fail(beyond.wrong.join('\nmuster node: '), misuse)
+  if (satelliteList && 'wrong' in satelliteList) return fail(satelliteList.wrong.join('\nmuster node: '), misuse)
   const watchdog = watchdogOf(options, conf)
   if (watchdog && 'wrong' in watchdog) return fail(watchdog.wrong, misuse)
   const members = listedMembers(conf)
   const folder = options.state ?? path.join('.muster', `node-${self}`)
   // A node that has run before continues with its stored CIB, whatever the file contains.
   const stored = existsSync(path.join(folder, `kept_${self}`))
-  const isListed = (id: number) => beyond?.satellites.has(id) === true
+  const isListed = (id: number) => satelliteList?.satellites.has(id) === true
   const cib =
     options.cib === undefined
       ? undefined
@@ -85,12 +85,12 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (cib) process.stderr.write(cib.findings)
   const cluster = cib?.cluster && withEncryptedSource(cib.cluster)
   if (cib && !cluster) return misuse
-  const stack = () => (cluster ? controllerStack(beyond !== undefined, watchdog !== undefined) : parentStack())
+  const stack = () => (cluster ? controllerStack(satelliteList !== undefined, watchdog !== undefined) : parentStack())
   const made =
-    beyond || cluster
+    satelliteList || cluster
       ? configureNode(await stack(), self, {
           ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
-          ...(beyond && { Parent: parentConfig(beyond) }),
+          ...(satelliteList && { Parent: parentConfig(satelliteList) }),
           ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
           ...(cluster && {
             Controller: { initial: cluster, reloads: true },
@@ -102,13 +102,13 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   const { encrypted, cipher } = conf.totem
   if (options.authkey && !encrypted)
     return fail(`${conf.file}: --authkey requires encryption in the configuration: \`crypto_cipher: aes256\``, misuse)
-  const open = [...addresses.values()].find(address => !isLoopback(address))
-  if (isUndecided(conf) && open !== undefined) return fail(notPlain(conf.file, open), misuse)
+  const remoteAddress = [...addresses.values()].find(address => !isLoopback(address))
+  if (isCipherUnset(conf) && remoteAddress !== undefined) return fail(plaintextRefusal(conf.file, remoteAddress), misuse)
   const log = logger(self, `node ${self}`, options.json === true)
-  if (!encrypted && open !== undefined)
+  if (!encrypted && remoteAddress !== undefined)
     log(
       'plain',
-      `traffic is not encrypted or authenticated: anyone who can reach ${open} can forge members, tokens and votes`,
+      `traffic is not encrypted or authenticated: anyone who can reach ${remoteAddress} can forge members, tokens and votes`,
     )
   try {
     const { authkey } = options
@@ -124,17 +124,17 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       log,
       observer: optimiseForTraffic,
       names: first.nodes.names,
-      configuration: rereading({
-        ...{ first, self, authkey, log, objection: objecting(conf) },
-        ...(beyond && { satellites: { file: options.satellites } }),
+      configuration: reloadableConfiguration({
+        ...{ first, self, authkey, log, objection: plaintextCheck(conf) },
+        ...(satelliteList && { satellites: { file: options.satellites } }),
         ...{ resources: cluster !== undefined, watchdog: watchdog !== undefined },
       }),
       ipc: options.corosyncIpc === true,
       ...(watchdog && { watchdog }),
       ...(metrics && { metrics }),
       ...(cluster && { members }),
-      ...(beyond && {
-        parenthood: { listing: withKey(beyond), satellite: await satelliteMachine(cluster !== undefined) },
+      ...(satelliteList && {
+        parenthood: { listing: withKey(satelliteList), satellite: await satelliteMachine(cluster !== undefined) },
       }),
       ...(keyfiles && { sealed: { cipher, keyfiles } }),
       ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
@@ -184,25 +184,25 @@ function viewGroup(
   if (wrong !== undefined) return { wrong: wrong.replace('"group"', '--views') }
   if (viewNodes === undefined) return { group }
   const participants = viewNodes.split(',').map(Number)
-  const stranger = participants.find(id => !conf.nodes.some(node => node.id === id))
-  if (stranger === undefined) return { group, participants }
+  const unknownId = participants.find(id => !conf.nodes.some(node => node.id === id))
+  if (unknownId === undefined) return { group, participants }
   return { wrong: `--view-nodes: expected nodeids from ${conf.file} such as 1,2, found ${viewNodes}` }
 }
 
 /** Applies the startup check against unintended plaintext to the nodes of a reloaded configuration. */
-function objecting(first: CorosyncConf): Running['objection'] {
+function plaintextCheck(first: CorosyncConf): Running['objection'] {
   return ({ file }, addresses) => {
-    const open = [...addresses.values()].find(address => !isLoopback(address))
-    return isUndecided(first) && open !== undefined ? notPlain(file, open) : undefined
+    const remoteAddress = [...addresses.values()].find(address => !isLoopback(address))
+    return isCipherUnset(first) && remoteAddress !== undefined ? plaintextRefusal(file, remoteAddress) : undefined
   }
 }
 
 /** Whether the file chooses neither encryption nor plaintext. For knet, corosync's default applies instead. */
-function isUndecided(conf: CorosyncConf): boolean {
+function isCipherUnset(conf: CorosyncConf): boolean {
   return !conf.totem.encrypted && !conf.totem.plain && !spokenKnet(conf)
 }
 
-function notPlain(file: string, address: string): string {
+function plaintextRefusal(file: string, address: string): string {
   return (
     `${file}: crypto_cipher is not set, so traffic to ${address} could be forged; ` +
     'set `crypto_cipher: aes256` in `totem` to encrypt it, or `crypto_cipher: none` to allow plaintext'

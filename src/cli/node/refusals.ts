@@ -6,10 +6,10 @@ import type { ConfSource, Loaded } from '../../runtime/control/reload.ts'
 import type { Nodes } from '../../runtime/node/peers.ts'
 
 /** Link errors that corosync refuses, but with which a Muster node starts after a warning. */
-const miswirings = ['CF023', 'CF024']
+const linkErrorCodes = ['CF023', 'CF024']
 
 /** Finds a new link error caused by a change of nodes or links. The ring's corosync nodes would refuse that reload. */
-export function refusedWiring(
+export function newLinkError(
   before: ConfSource,
   conf: CorosyncConf,
   diagnostics: readonly Diagnostic[],
@@ -17,7 +17,7 @@ export function refusedWiring(
   const wiring = ({ spans }: CorosyncConf): string => `${[...spans.keys()].filter(path => /_addr$/.test(path)).sort()}`
   if (wiring(before.conf) === wiring(conf)) return undefined
   const known = readConfText(before.text, conf.file, 'Muster').diagnostics.map(one => one.message)
-  return diagnostics.find(one => miswirings.includes(one.code) && !known.includes(one.message))
+  return diagnostics.find(one => linkErrorCodes.includes(one.code) && !known.includes(one.message))
 }
 
 /** Returns the reason why a running node cannot change from one configuration to the other, if there is one. */
@@ -32,7 +32,7 @@ export function refusedChange(
   return (
     changedTransport(before.source.conf, conf) ??
     movedNode(before, now) ??
-    (resources ? againstResources(before.nodes, now) : undefined)
+    (resources ? refusedWithResources(before.nodes, now) : undefined)
   )
 }
 
@@ -41,8 +41,8 @@ function changedTransport(before: CorosyncConf, conf: CorosyncConf): string | un
     before.knet?.links.some(one => one.link === link && one.sctp !== sctp),
   )
   if (!changed) return undefined
-  const place = placeOf(conf, `totem.interface.${changed.link}.knet_transport`)
-  return `${place}: a reload cannot change the knet_transport of link ${changed.link}; ${inTwoSteps('the link')}`
+  const position = positionOf(conf, `totem.interface.${changed.link}.knet_transport`)
+  return `${position}: a reload cannot change the knet_transport of link ${changed.link}; ${inTwoSteps('the link')}`
 }
 
 /** Refuses a changed address. A new spelling of the same address, or a name that now resolves differently, is no change. */
@@ -54,7 +54,7 @@ function movedNode(before: Loaded<Nodes>, now: Loaded<Nodes>): string | undefine
       if (!from || from.written === to.written || from.resolved === to.resolved) continue
       const advice = inTwoSteps(now.wire.knet ? 'the link or the node' : 'the node')
       const change = `the address of node ${id} on link ${link} from ${from.written} to ${to.written}`
-      return `${placeOf(conf, `nodelist.node.${i}.ring${link}_addr`)}: a reload cannot change ${change}; ${advice}`
+      return `${positionOf(conf, `nodelist.node.${i}.ring${link}_addr`)}: a reload cannot change ${change}; ${advice}`
     }
   return undefined
 }
@@ -77,23 +77,23 @@ function addressesOf({ source: { conf }, nodes, wire }: Loaded<Nodes>, id: NodeI
 }
 
 /** With resources, the CIB must follow changes of the nodelist, and a removed node keeps its address until it has stopped. */
-function againstResources(before: Nodes, { source: { conf }, nodes }: Loaded<Nodes>): string | undefined {
+function refusedWithResources(before: Nodes, { source: { conf }, nodes }: Loaded<Nodes>): string | undefined {
   const added = conf.nodes.findIndex(({ id }) => !before.listing.ids.has(id))
-  const place = (node: number): string => placeOf(conf, `nodelist.node.${node}.nodeid`)
+  const position = (node: number): string => positionOf(conf, `nodelist.node.${node}.nodeid`)
   if (!conf.dynamic && (added >= 0 || conf.nodes.length !== before.listing.ids.items.length))
-    return `${place(added)}: with --cib, a reload adds or removes nodes only if the nodelist has \`dynamic: 1\``
+    return `${position(added)}: with --cib, a reload adds or removes nodes only if the nodelist has \`dynamic: 1\``
   const owners = new Map([...before.addresses].map(([id, address]) => [address, id]))
-  const heir = conf.nodes.findIndex(
+  const renumbered = conf.nodes.findIndex(
     ({ id }) => !before.listing.ids.has(id) && owners.has(nodes.addresses.get(id) ?? ''),
   )
-  return heir < 0 ? undefined : `${place(heir)}: a reload cannot change the nodeid of a node; ${inTwoSteps('it')}`
+  return renumbered < 0 ? undefined : `${position(renumbered)}: a reload cannot change the nodeid of a node; ${inTwoSteps('it')}`
 }
 
 function inTwoSteps(what: string): string {
   return `remove ${what} with one reload, and add it with the next`
 }
 
-function placeOf({ file, spans }: CorosyncConf, path: string): string {
+function positionOf({ file, spans }: CorosyncConf, path: string): string {
   const span = spans.get(path)
   return span ? `${file}:${span.line}:${span.column}` : file
 }

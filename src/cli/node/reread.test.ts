@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
-import { loaded, type Running, rereading } from './reread.ts'
+import { loaded, type Running, reloadableConfiguration } from './reread.ts'
 import { wireOf } from './wire.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-reread-'))
@@ -28,7 +28,7 @@ async function reread(before: string, after: string, running: Partial<Running> =
   const first = loaded({ conf, text: before }, await resolveAddresses(conf.nodes), await wireOf(conf, undefined, log))
   writeFileSync(file, after)
   const options = { first, self: 1, resources: false, watchdog: false, objection: () => undefined, log, ...running }
-  const read = await rereading(options).reread(first, from === 'text' ? after : undefined)
+  const read = await reloadableConfiguration(options).reread(first, from === 'text' ? after : undefined)
   return { ...read, later: logged.flatMap(line => line.split('after a restart: ').slice(1)) }
 }
 

@@ -11,7 +11,7 @@ import { type Log, spokenKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
 import { membersOf } from '../shared/load-cib.ts'
-import { refusedChange, refusedWiring } from './refusals.ts'
+import { newLinkError, refusedChange } from './refusals.ts'
 import { satellitesOf } from './satellites.ts'
 import { unsafeForWatchdog } from './watchdog.ts'
 import { wireOf } from './wire.ts'
@@ -44,33 +44,33 @@ export function listedMembers(conf: CorosyncConf): Nodes['members'] {
 }
 
 /** The reloadable corosync.conf of a running node. A reload may add and remove nodes and links, but not change addresses. */
-export function rereading(running: Running): Configuration<Nodes> {
-  return { first: running.first, reread: (inForce, text) => reread(running, inForce, text) }
+export function reloadableConfiguration(running: Running): Configuration<Nodes> {
+  return { first: running.first, reread: (current, text) => reread(running, current, text) }
 }
 
-async function reread(running: Running, inForce: Loaded<Nodes>, given: string | undefined): Promise<Reread<Nodes>> {
+async function reread(running: Running, current: Loaded<Nodes>, given: string | undefined): Promise<Reread<Nodes>> {
   const { first, log } = running
   const { file } = first.source.conf
   const { conf, diagnostics, text } =
     given === undefined ? await loadCorosyncConf(file, 'Muster') : readConfText(given, file, 'Muster')
-  if (!conf) return { refused: diagnostics.flatMap(one => (one.severity === 'error' ? shortly(one) : [])).join('; ') }
-  const miswired = refusedWiring(inForce.source, conf, diagnostics)
-  if (miswired) return { refused: shortly({ ...miswired, severity: 'error' }) }
-  if (given === undefined) for (const one of diagnostics) log('reload', shortly(one))
+  if (!conf) return { refused: diagnostics.flatMap(one => (one.severity === 'error' ? diagnosticLine(one) : [])).join('; ') }
+  const linkError = newLinkError(current.source, conf, diagnostics)
+  if (linkError) return { refused: diagnosticLine({ ...linkError, severity: 'error' }) }
+  if (given === undefined) for (const one of diagnostics) log('reload', diagnosticLine(one))
   const overKnet = first.wire.knet !== undefined && spokenKnet(conf) !== undefined
-  const wire = overKnet ? await rewired(running, inForce, conf) : inForce.wire
-  const read = loaded({ conf, text }, await addressesOf(inForce, conf, overKnet ? wire : undefined), wire)
+  const wire = overKnet ? await reloadedWire(running, current, conf) : current.wire
+  const read = loaded({ conf, text }, await addressesOf(current, conf, overKnet ? wire : undefined), wire)
   const refused =
-    refusedChange(inForce, read, running) ??
+    refusedChange(current, read, running) ??
     (running.watchdog ? unsafeForWatchdog(conf) : undefined) ??
     running.objection(conf, read.nodes.addresses)
   if (refused !== undefined) return { refused }
   const satellites = running.satellites && satellitesOf(conf, running.satellites.file)
   if (satellites && 'wrong' in satellites) return { refused: satellites.wrong.join('; ') }
-  const later = waiting(running, conf, overKnet ? wire : undefined)
+  const later = needingRestart(running, conf, overKnet ? wire : undefined)
   if (given === undefined) for (const line of later) log('reload', `${file}: takes effect after a restart: ${line}`)
   else {
-    const known = waiting(running, inForce.source.conf, overKnet ? inForce.wire : undefined)
+    const known = needingRestart(running, current.source.conf, overKnet ? current.wire : undefined)
     const line = later.find(one => !known.includes(one))
     if (line !== undefined) return { refused: `${line} needs a restart` }
   }
@@ -79,24 +79,24 @@ async function reread(running: Running, inForce: Loaded<Nodes>, given: string | 
 }
 
 /** Resolves the links again; a bound link keeps its port. Throws if a name on a new or active link does not resolve. */
-async function rewired({ authkey, log }: Running, inForce: Loaded<Nodes>, conf: CorosyncConf): Promise<Wire> {
-  const bound = (link: number) => inForce.wire.knet?.links.find(one => one.link === link)
-  const unused = inForce.source.conf.knet?.links.filter(({ link }) => !bound(link)).map(one => one.link) ?? []
+async function reloadedWire({ authkey, log }: Running, current: Loaded<Nodes>, conf: CorosyncConf): Promise<Wire> {
+  const bound = (link: number) => current.wire.knet?.links.find(one => one.link === link)
+  const unused = current.source.conf.knet?.links.filter(({ link }) => !bound(link)).map(one => one.link) ?? []
   const { keyfiles, knet } = await wireOf(conf, authkey, log, link => unused.includes(link))
   const links = knet?.links.map(one => ({ ...one, port: bound(one.link)?.port ?? one.port })) ?? []
   return { keyfiles, knet: knet && { ...knet, links } }
 }
 
 /** With udpu only new names are resolved, so that a reload works while the name server is down. */
-async function addressesOf(inForce: Loaded<Nodes>, conf: CorosyncConf, wire?: Wire): Promise<Nodes['addresses']> {
+async function addressesOf(current: Loaded<Nodes>, conf: CorosyncConf, wire?: Wire): Promise<Nodes['addresses']> {
   const overKnet = wire?.knet?.links[0]?.addresses
   if (overKnet) return overKnet
-  const { source, nodes } = inForce
+  const { source, nodes } = current
   const known = conf.nodes.map(({ id, address }) => {
     const unchanged = source.conf.nodes.some(one => one.id === id && one.address === address)
     return { id, address: (unchanged && nodes.addresses.get(id)) || address }
   })
-  return resolveAddresses(known, inForce.wire.knet?.family)
+  return resolveAddresses(known, current.wire.knet?.family)
 }
 
 /** The options of votequorum(5) that can change at run time. `timeout` and `sync_timeout` belong to the quorum device. */
@@ -107,7 +107,7 @@ const totemOptions =
 const knetOptions = 'crypto_cipher crypto_hash keyfile mcastport'
 
 /** Lists the options that changed since startup and need a restart. `wire` is given only for knet. */
-function waiting(
+function needingRestart(
   { first, resources, watchdog, satellites }: Running,
   now: CorosyncConf,
   wire: Wire | undefined,
@@ -128,6 +128,6 @@ function waiting(
   return [...changed.filter(line => !changeable.includes(line.slice(0, line.indexOf(':')))), ...ports, ...section]
 }
 
-function shortly({ file, span, severity, code, message }: Diagnostic): string {
+function diagnosticLine({ file, span, severity, code, message }: Diagnostic): string {
   return `${file}:${span.line}:${span.column}: ${severity} ${code}: ${message}`
 }

@@ -26,7 +26,7 @@ export interface PolicyOptions extends Source, Request {
 const codes = { done: 0, invalid: 1, misuse: 4 }
 
 /** These options need only the scheduler's decision. The simulation modules are loaded only for the other options. */
-const plain: ReadonlySet<string> = new Set<keyof PolicyOptions>([
+const decisionOptions: ReadonlySet<string> = new Set<keyof PolicyOptions>([
   'xmlFile',
   'xmlPipe',
   'liveCheck',
@@ -48,7 +48,7 @@ export async function run(given: string | undefined, options: PolicyOptions): Pr
     if (!root) return codes.misuse
     compileBriefly()
     const now = Math.floor(Date.now() / 1000)
-    if (!Object.keys(options).every(key => plain.has(key)))
+    if (!Object.keys(options).every(key => decisionOptions.has(key)))
       return await simulated(name, root, now, options.opFail ? { ...options, simulate: true } : options)
     await answer(decide(dated(root, options.setDatetime), now), options)
     return codes.done
@@ -69,10 +69,10 @@ async function simulated(name: string, root: Element, now: number, options: Poli
   await save(options.saveOutput, () => printXml(outcome?.root ?? input))
   await save(options.html, async () => (await import('../../policy/picture/page.ts')).pageOf(name, simulation))
   await answer(decision, options, options.run || options.simulate ? () => reportOf(simulation, options) : undefined)
-  return judged(simulation)
+  return reportProblems(simulation)
 }
 
-function judged({ outcome }: Simulation): number {
+function reportProblems({ outcome }: Simulation): number {
   for (const spec of outcome?.unmet ?? []) warn(`--op-fail ${spec} had no effect: no such action was executed`)
   if (!outcome?.stuck) return codes.done
   warn(`the transition is invalid: ${outcome.stuck} of its actions can never run`)

@@ -6,8 +6,8 @@ import { Refusal } from '../../runtime/control/control.ts'
 import { parsed } from '../../runtime/resources/cib/changes.ts'
 import { keepingStandby } from '../../runtime/resources/cib/pairs.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
-import { type Ask, patienceMs, type Question, Unreachable } from '../shared/live.ts'
-import { type Change, cibChange, type Made, needingQuorum, wentAway } from './change.ts'
+import { type Ask, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
+import { type Change, type ChangeResult, cibChange, requireQuorum, wasDisconnected } from './change.ts'
 import { membersIn, restarted, stranded, vacated } from './goals.ts'
 
 // The actions of `muster resources` that are more than one edit of the CIB.
@@ -32,7 +32,7 @@ export function replacing(cib: string, inFile: (line: string) => string): Change
 export function standby(name: string, on: boolean): Change {
   return {
     ...cibChange({ do: 'resources-edit', action: on ? 'standby' : 'online', node: name }),
-    make: node => node<Made>({ do: 'resources-standby', node: name, on }),
+    make: node => node<ChangeResult>({ do: 'resources-standby', node: name, on }),
     ...(on && { unmet: vacated(name), warnings: stranded }),
   }
 }
@@ -40,7 +40,7 @@ export function standby(name: string, on: boolean): Change {
 export function cleanup(resource: string | undefined, on: string | undefined): Change {
   return {
     make: node =>
-      node<Made>({
+      node<ChangeResult>({
         do: 'resources-cleanup',
         ...(resource !== undefined && { resource }),
         ...(on !== undefined && { node: on }),
@@ -58,7 +58,7 @@ export function cleanup(resource: string | undefined, on: string | undefined): C
 }
 
 export function restart(resource: string, on: string | undefined, timeout: number): Change {
-  const request: Question = { do: 'resources-restart', resource, node: on, timeout }
+  const request: NodeRequest = { do: 'resources-restart', resource, node: on, timeout }
   const interrupted = (signal: NodeJS.Signals): void => {
     process.stderr.write(`muster resources: interrupted; the node completes the restart of ${resource}\n`)
     process.kill(process.pid, signal)
@@ -69,7 +69,7 @@ export function restart(resource: string, on: string | undefined, timeout: numbe
       for (const signal of signals) process.once(signal, interrupted)
       try {
         // After the timeout, the node still needs time to enable the resource again.
-        return await adding(ifLost, node, request, timeout + 4 * patienceMs)
+        return await askWithAdvice(ifLost, node, request, timeout + 4 * requestTimeoutMs)
       } finally {
         for (const signal of signals) process.off(signal, interrupted)
       }
@@ -86,14 +86,14 @@ const fencingMs = 330_000
 export function fence(name: string, action: 'reboot' | 'off'): Change {
   return {
     make: node =>
-      adding(
+      askWithAdvice(
         'If it has fenced itself, --fence-history on another node shows that',
         node,
         { do: 'fence', node: name, action },
         fencingMs,
       ),
     propose: async (_, live) => {
-      needingQuorum(live)
+      requireQuorum(live)
       return { fence: nameIn(live, name) }
     },
     fences: true,
@@ -102,12 +102,12 @@ export function fence(name: string, action: 'reboot' | 'off'): Change {
 
 export function confirmFenced(name: string): Change {
   return {
-    make: node => node<Made>({ do: 'resources-confirm-fenced', node: name }),
+    make: node => node<ChangeResult>({ do: 'resources-confirm-fenced', node: name }),
     propose: async (_, live) => {
       const uname = nameIn(live, name)
       const state = childrenOf(within(live, 'status'), 'node_state').find(one => one.attributes.uname === uname)
       if (state?.attributes.in_ccm === 'true') throw new Refusal(`${name} is still a member of the ring`)
-      needingQuorum(live)
+      requireQuorum(live)
       return { confirmFenced: uname }
     },
   }
@@ -128,10 +128,10 @@ export function transient(name: string, values: Readonly<Record<string, string |
 }
 
 /** Sends a request, and adds advice to the error if the node disconnects before it answers. */
-async function adding(advice: string, node: Ask, request: Question, timeoutMs: number): Promise<Made> {
+async function askWithAdvice(advice: string, node: Ask, request: NodeRequest, timeoutMs: number): Promise<ChangeResult> {
   try {
-    return await node<Made>(request, timeoutMs)
+    return await node<ChangeResult>(request, timeoutMs)
   } catch (error) {
-    throw wentAway(error) ? new Unreachable(`${(error as Error).message}. ${advice}`) : error
+    throw wasDisconnected(error) ? new Unreachable(`${(error as Error).message}. ${advice}`) : error
   }
 }

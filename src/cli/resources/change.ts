@@ -6,7 +6,7 @@ import { failedOperationText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { usualWaitMs } from '../../runtime/protocol/operator-requests.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
-import { type Ask, cibIn, liveCib, patienceMs, type Question, Unreachable } from '../shared/live.ts'
+import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { fencedText, watchFencing } from './fenced.ts'
 
@@ -22,7 +22,7 @@ export interface ChangeOptions {
 
 /** One operator command that changes a cluster. */
 export interface Change {
-  readonly make: (node: Ask) => Promise<Made>
+  readonly make: (node: Ask) => Promise<ChangeResult>
   /** Describes the change for `--dry-run`. It fails where `make` would be refused. */
   readonly propose: (node: Ask, live: Element) => Promise<Proposal>
   /** For `--wait`: lists the goals of the command that the idle cluster has not reached. */
@@ -37,7 +37,7 @@ export interface Change {
   readonly hint?: string
 }
 
-export interface Made {
+export interface ChangeResult {
   readonly done: true
   readonly epoch?: number
   readonly warnings?: readonly string[]
@@ -51,13 +51,13 @@ export class Misuse extends Error {}
  * that have a position are skipped, since `checkedCib` has printed them.
  */
 export function cibChange(
-  request: Question,
+  request: NodeRequest,
   reword: (line: string) => string = withoutPosition,
   checked?: 'checked',
 ): Change {
-  async function send<T extends Pick<Made, 'warnings'>>(node: Ask, more: object): Promise<T> {
+  async function send<T extends Pick<ChangeResult, 'warnings'>>(node: Ask, more: object): Promise<T> {
     const answer = await node<T>({ ...request, ...more }).catch((error: Error) => {
-      if (wentAway(error) && !('dryRun' in more)) throw new Unreachable(`${error.message}. ${ifGone}`)
+      if (wasDisconnected(error) && !('dryRun' in more)) throw new Unreachable(`${error.message}. ${disconnectAdvice}`)
       if (!(error instanceof Refusal)) throw error
       throw new Refusal(error.message.split('\n').map(reword).join('\n'))
     })
@@ -66,19 +66,19 @@ export function cibChange(
     return answer
   }
   return {
-    make: node => send<Made>(node, {}),
+    make: node => send<ChangeResult>(node, {}),
     propose: async (node, live) => {
-      needingQuorum(live)
+      requireQuorum(live)
       return { cib: cibIn((await send<{ xml: string; warnings: string[] }>(node, { dryRun: true })).xml) }
     },
   }
 }
 
-const ifGone =
+const disconnectAdvice =
   'The change may be made, and this node fenced: on another node, see muster cib --history and muster resources --fence-history'
 
 /** Whether the request was sent, but not answered. */
-export function wentAway(error: unknown): boolean {
+export function wasDisconnected(error: unknown): boolean {
   return error instanceof Unreachable && !error.message.includes(': connect ')
 }
 
@@ -100,7 +100,7 @@ export async function checkedCib(file: string): Promise<string> {
   return text
 }
 
-export function needingQuorum(live: Element): void {
+export function requireQuorum(live: Element): void {
   if (live.attributes['have-quorum'] !== '1') throw new Refusal('this partition has no quorum')
 }
 
@@ -152,10 +152,10 @@ interface Outcome {
 
 async function outcome(node: Ask, change: Change, { before, fencedSince }: Start, timeout: number): Promise<Outcome> {
   const placements = ({ resources }: ResourcesStatus) => Object.fromEntries(resources.map(one => [one.name, one]))
-  const isDue = (name: string) => change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
-  const unexpected = (fenced: readonly string[]) => fenced.filter(name => !isDue(name)).map(fencedText)
+  const expectsFencing = (name: string) => change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
+  const unexpected = (fenced: readonly string[]) => fenced.filter(name => !expectsFencing(name)).map(fencedText)
   try {
-    await node({ do: 'resources-wait', timeout }, timeout + patienceMs)
+    await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs)
     const after = await node<ResourcesStatus>({ do: 'resources' })
     const fenced = await fencedSince()
     const unmet = [...unexpected(fenced), ...(change.unmet?.(before, after) ?? []), ...newFailures(before, after)]
@@ -192,7 +192,7 @@ function newFailures(before: ResourcesStatus, after: ResourcesStatus): readonly 
 }
 
 /** Runs a command, and turns its expected errors into a message and an exit code. */
-export async function reporting(verb: string, command: () => Promise<number>): Promise<number> {
+export async function withErrorReport(verb: string, command: () => Promise<number>): Promise<number> {
   try {
     return await command()
   } catch (error) {
@@ -214,10 +214,10 @@ export function actionIn<Action extends string>(
   const given = Object.keys(options).filter(key => key !== 'state' && key !== 'json')
   const [action = 'none', ...more] = given.filter(key => Object.hasOwn(takes, key)) as Action[]
   if (more.length > 0) throw new Misuse('give only one action')
-  const odd = given.find(key => key !== action && !takes[action].includes(key))
-  if (odd !== undefined)
+  const unsupported = given.find(key => key !== action && !takes[action].includes(key))
+  if (unsupported !== undefined)
     throw new Misuse(
-      `${flagOf(odd)} ${action === 'none' ? 'needs an action that takes it' : `does not go with ${flagOf(action)}`}`,
+      `${flagOf(unsupported)} ${action === 'none' ? 'needs an action that takes it' : `does not go with ${flagOf(action)}`}`,
     )
   if (given.includes('timeout') && !given.includes('wait') && action !== 'restart')
     throw new Misuse('--timeout needs --wait')
@@ -225,4 +225,4 @@ export function actionIn<Action extends string>(
 }
 
 /** The options that every change accepts. */
-export const changing: readonly string[] = ['dryRun', 'wait', 'timeout']
+export const changeOptions: readonly string[] = ['dryRun', 'wait', 'timeout']

@@ -5,19 +5,7 @@ import { xmlTextIn } from '../../formats/input/xml-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
 import { type Ask, nodeAt } from '../shared/live.ts'
-import {
-  actionIn,
-  type Change,
-  type ChangeOptions,
-  carryOut,
-  changing,
-  checkedCib,
-  cibChange,
-  codes,
-  Misuse,
-  positionedIn,
-  reporting,
-} from './change.ts'
+import { actionIn, type Change, type ChangeOptions, carryOut, changeOptions, checkedCib, cibChange, codes, Misuse, positionedIn, withErrorReport } from './change.ts'
 
 export interface CibOptions extends ChangeOptions {
   readonly state: string
@@ -33,7 +21,7 @@ export interface CibOptions extends ChangeOptions {
   readonly message?: string
 }
 
-const editing = [...changing, 'ifEpoch', 'message']
+const editing = [...changeOptions, 'ifEpoch', 'message']
 const takes = {
   none: ['noStatus', 'epoch'],
   history: [],
@@ -44,17 +32,17 @@ const takes = {
 
 /** Prints the CIB or its history, or changes it. The exit codes are those of `muster resources`. */
 export function run(options: CibOptions): Promise<number> {
-  return reporting('cib', async () => {
+  return withErrorReport('cib', async () => {
     const { status, ...given } = options
     const action = actionIn({ ...given, ...(!status && { noStatus: true }) }, takes)
     const node = nodeAt(options.state)
-    if (action === 'none') return exporting(node, options)
+    if (action === 'none') return exportCib(node, options)
     if (action === 'history') return showHistory(node, options)
     return carryOut(node, await changeOf(options), options)
   })
 }
 
-async function exporting(node: Ask, { status, epoch, json }: CibOptions): Promise<number> {
+async function exportCib(node: Ask, { status, epoch, json }: CibOptions): Promise<number> {
   const answer = await node<{ readonly xml: string }>({ do: 'cib', epoch, status: status && epoch === undefined })
   process.stdout.write(json ? `${JSON.stringify(answer)}\n` : answer.xml)
   return codes.done

@@ -18,14 +18,14 @@ export function membersIn({ resources }: ResourcesStatus, id: string): readonly 
   return resources.filter(one => [one.name, one.group, one.clone].includes(id))
 }
 
-function placesOf(one: ResourceStatus, promoted: boolean | undefined): readonly string[] {
+function nodesOf(one: ResourceStatus, promoted: boolean | undefined): readonly string[] {
   return ((promoted ? one.promoted : one.on) ?? []).filter(node => !one.failedOn?.includes(node))
 }
 
 function stateText(one: ResourceStatus, promoted?: boolean): string {
-  const places = promoted ? (one.promoted ?? []) : one.on
+  const nodes = promoted ? (one.promoted ?? []) : one.on
   const role = promoted ? 'promoted' : one.failedOn ? 'FAILED' : 'active'
-  const is = places.length > 0 ? `${role} on ${places.join(' ')}` : promoted ? 'not promoted' : 'stopped'
+  const is = nodes.length > 0 ? `${role} on ${nodes.join(' ')}` : promoted ? 'not promoted' : 'stopped'
   return `${one.name} is ${is}${one.unmanaged ? ', and unmanaged' : ` (muster policy --why ${shellWord(one.name)})`}`
 }
 
@@ -36,8 +36,8 @@ function placed(
 ): Goal {
   return (before, after) =>
     membersIn(after, resource).flatMap(one => {
-      const was = membersIn(before, one.name).flatMap(old => placesOf(old, promoted))
-      return one.disabled || holds(placesOf(one, promoted), was) ? [] : stateText(one, promoted)
+      const was = membersIn(before, one.name).flatMap(old => nodesOf(old, promoted))
+      return one.disabled || holds(nodesOf(one, promoted), was) ? [] : stateText(one, promoted)
     })
 }
 

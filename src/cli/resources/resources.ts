@@ -8,27 +8,13 @@ import { sleep } from '../../runtime/host/timer.ts'
 import { value, word } from '../../runtime/protocol/cib-requests.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
-import { type Ask, liveCib, nodeAt, patienceMs } from '../shared/live.ts'
+import { type Ask, liveCib, nodeAt, requestTimeoutMs } from '../shared/live.ts'
 import { cleanup, confirmFenced, fence, replacing, restart, standby, transient } from './actions.ts'
-import {
-  actionIn,
-  type Change,
-  type ChangeOptions,
-  carryOut,
-  changing,
-  checkedCib,
-  cibChange,
-  codes,
-  flagOf,
-  Misuse,
-  positionedIn,
-  reporting,
-  timeoutMsOf,
-} from './change.ts'
+import { actionIn, type Change, type ChangeOptions, carryOut, changeOptions, checkedCib, cibChange, codes, flagOf, Misuse, positionedIn, timeoutMsOf, withErrorReport } from './change.ts'
 import { fencedText, watchFencing } from './fenced.ts'
 import { banned, moved, started, stopped, stranded } from './goals.ts'
 
-const placing = [...changing, 'node', 'promoted']
+const placing = [...changeOptions, 'node', 'promoted']
 
 /** The options that each action accepts. */
 const takes = {
@@ -37,21 +23,21 @@ const takes = {
   fenceHistory: [],
   move: placing,
   ban: placing,
-  clear: [...changing, 'node'],
-  enable: changing,
-  disable: changing,
-  restart: [...changing, 'node'],
-  set: changing,
-  meta: [...changing, 'force'],
-  cleanup: [...changing, 'node'],
-  standby: changing,
-  online: changing,
-  maintenance: [...changing, 'node', 'resource'],
-  attribute: [...changing, 'transient', 'force'],
-  property: [...changing, 'force'],
-  replace: changing,
-  fence: [...changing, 'off'],
-  confirmFenced: changing,
+  clear: [...changeOptions, 'node'],
+  enable: changeOptions,
+  disable: changeOptions,
+  restart: [...changeOptions, 'node'],
+  set: changeOptions,
+  meta: [...changeOptions, 'force'],
+  cleanup: [...changeOptions, 'node'],
+  standby: changeOptions,
+  online: changeOptions,
+  maintenance: [...changeOptions, 'node', 'resource'],
+  attribute: [...changeOptions, 'transient', 'force'],
+  property: [...changeOptions, 'force'],
+  replace: changeOptions,
+  fence: [...changeOptions, 'off'],
+  confirmFenced: changeOptions,
 } satisfies Record<string, readonly string[]>
 
 type Action = keyof typeof takes
@@ -75,7 +61,7 @@ const withValues: readonly Action[] = ['set', 'meta', 'attribute', 'property']
  * goal unmet). Exits with 4 on misuse, or if no node answers.
  */
 export function run(options: ResourcesOptions, pairs: readonly string[] = []): Promise<number> {
-  return reporting('resources', async () => {
+  return withErrorReport('resources', async () => {
     const action = actionIn(options, takes)
     if (pairs.length > 0 && !withValues.includes(action))
       throw new Misuse(
@@ -200,7 +186,7 @@ async function show(node: Ask, options: ResourcesOptions): Promise<number> {
   }
   const fencedSince = options.wait ? await watchFencing(node) : undefined
   const late =
-    options.wait && (await node({ do: 'resources-wait', timeout }, timeout + patienceMs).then(() => false, timedOut))
+    options.wait && (await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs).then(() => false, timedOut))
   const status = await node<ResourcesStatus>({ do: 'resources' })
   process.stdout.write(options.json ? `${JSON.stringify(status, null, 2)}\n` : resourcesText(status))
   for (const name of (await fencedSince?.()) ?? []) process.stderr.write(`warning: ${fencedText(name)}\n`)

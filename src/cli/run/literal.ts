@@ -3,11 +3,11 @@ import { parseExpr } from '../../lang/parse.ts'
 import type { Expr } from '../../lang/tree.ts'
 
 /** The parser blocks the node while it runs, so literals are limited in length. Programs should send JSON. */
-const longest = 4096
+const maxLength = 4096
 
 /** Parses a literal of the spec language, such as `Put(key: "a", ttl: 3s)`, into the form that `fromPlain` validates. */
 export function readLiteral(shape: Shape, text: string): unknown {
-  if (text.length > longest) throw new RangeError(`more than ${longest} characters have to be written as JSON`)
+  if (text.length > maxLength) throw new RangeError(`more than ${maxLength} characters have to be written as JSON`)
   const { expr, diagnostics } = parseExpr(text)
   if (!expr) throw new SyntaxError(`column ${diagnostics[0]?.span.column}: ${diagnostics[0]?.message}`)
   return literal(shape, expr)
@@ -36,9 +36,9 @@ function literal(shape: Shape, expr: Expr): unknown {
       if (shape.kind !== 'map') return refuse(shape, expr)
       return expr.pairs.map(({ key, value }) => [literal(shape.key, key), literal(shape.of, value)])
     case 'upper':
-      return made(shape, { ...expr, kind: 'make', args: [] })
+      return constructed(shape, { ...expr, kind: 'make', args: [] })
     case 'make':
-      return made(shape, expr)
+      return constructed(shape, expr)
     default:
       return refuse(shape, expr)
   }
@@ -46,7 +46,7 @@ function literal(shape: Shape, expr: Expr): unknown {
 
 type Make = Extract<Expr, { kind: 'make' }>
 
-function made(shape: Shape, expr: Make): unknown {
+function constructed(shape: Shape, expr: Make): unknown {
   const kind = expr.name.text
   if (shape.kind === 'option' && kind === 'None' && expr.args.length === 0) return null
   if (shape.kind === 'option' && kind === 'Some') return fieldsOf([{ name: 'value', shape: shape.of }], expr).value

@@ -33,7 +33,7 @@ export interface Options {
 }
 
 /** Milliseconds. */
-const grace = 2000
+const exitGraceMs = 2000
 
 /** Exit codes: 0 the node was stopped or no violation was found, 1 it halted or one was found, 2 runs ended early, 4 misuse. */
 export async function run(name: string, options: Options): Promise<number> {
@@ -55,12 +55,12 @@ async function simulated(model: Model, own: AppModule, options: Options): Promis
   const { report, ...result } = await simulate(model, { ...options, ...own, app: own.app })
   const { found } = result
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
-  else process.stdout.write(found ? `${report}  reproduce: ${again(model, found.seed, options)}\n` : report)
+  else process.stdout.write(found ? `${report}  reproduce: ${repeatCommand(model, found.seed, options)}\n` : report)
   if (found) return 1
   return result.flooded > 0 ? 2 : 0
 }
 
-function again({ name }: Model, seed: number, { spec, app, duration, operator }: Options): string {
+function repeatCommand({ name }: Model, seed: number, { spec, app, duration, operator }: Options): string {
   const flags = Object.entries({ spec, app, duration: duration && duration / 1000, seed, runs: 1 })
     .filter(([, value]) => value !== undefined)
     .map(([flag, value]) => `--${flag} ${shellWord(String(value))}`)
@@ -70,16 +70,16 @@ function again({ name }: Model, seed: number, { spec, app, duration, operator }:
 async function real(model: Model, id: number, own: AppModule, options: Options): Promise<number> {
   const linked = activate(model)
   const { machines } = nodeOf(linked, id).stack
-  const heard = byName(machines.flatMap(machine => machine.hears))
-  const inner = [...heard.keys(), linked.closed.world.views?.multicast.name]
-  const leaving = byName(machines.flatMap(machine => machine.emits).filter(shape => !inner.includes(shape.name)))
-  const first = (options.signal ?? []).map(text => givenSignal(heard, text))
+  const accepted = byName(machines.flatMap(machine => machine.hears))
+  const inner = [...accepted.keys(), linked.closed.world.views?.multicast.name]
+  const outputs = byName(machines.flatMap(machine => machine.emits).filter(shape => !inner.includes(shape.name)))
+  const first = (options.signal ?? []).map(text => givenSignal(accepted, text))
   const log = logger(id, `node ${id}`, options.json === true)
   const node = await runNode(model, {
     ...{ ...options, node: id, addresses: options.address, migrate: own.migrate },
     log: text => log('runtime', text),
     app: node => {
-      for (const [kind, shape] of leaving) node.on(kind, signal => process.stdout.write(`${textOf(shape, signal)}\n`))
+      for (const [kind, shape] of outputs) node.on(kind, signal => process.stdout.write(`${textOf(shape, signal)}\n`))
       for (const signal of first) node.signal({ ...signal })
       return own.app?.(node)
     },
@@ -87,7 +87,7 @@ async function real(model: Model, id: number, own: AppModule, options: Options):
   const stop = () => void node.stop()
   if (options.duration !== undefined) node.after(options.duration, stop)
   // The node continues if standard input ends or fails, since a service has no input.
-  if (!inBackground()) obey(node, heard, log).catch(() => {})
+  if (!inBackground()) forwardStdin(node, accepted, log).catch(() => {})
   const halted = (why: unknown) => {
     log('halted', `halted: ${placedMessageOf(why)}`)
     return 'halted' as const
@@ -95,25 +95,25 @@ async function real(model: Model, id: number, own: AppModule, options: Options):
   const code = await untilEnded({ stop, ended: node.ended.then(() => 'stopped' as const, halted) }, log)
   process.stdin.destroy()
   // Handles that the app left open must not keep the process alive after the node has ended.
-  if (own.app) setTimeout(() => process.exit(code), grace).unref()
+  if (own.app) setTimeout(() => process.exit(code), exitGraceMs).unref()
   return code
 }
 
-function givenSignal(heard: Shapes, text: string): Named {
+function givenSignal(accepted: Shapes, text: string): Named {
   try {
-    return readSignal(heard, text)
+    return readSignal(accepted, text)
   } catch (error) {
     throw new SetupError(`--signal ${text}: ${messageOf(error)}`, { cause: error })
   }
 }
 
-async function obey(node: RunningNode, heard: Shapes, log: Log): Promise<void> {
+async function forwardStdin(node: RunningNode, accepted: Shapes, log: Log): Promise<void> {
   let number = 0
   for await (const line of linesOf(process.stdin)) {
     number++
     if (process.stdin.readableAborted) return
     try {
-      if (line.trim() !== '') node.signal({ ...readSignal(heard, line) })
+      if (line.trim() !== '') node.signal({ ...readSignal(accepted, line) })
     } catch (error) {
       log('refused', `stdin:${number}: ${messageOf(error)}`)
     }

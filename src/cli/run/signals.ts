@@ -7,12 +7,12 @@ import { fromPlain } from '../../core/plain.ts'
 import { readLiteral } from './literal.ts'
 
 /** Parses a signal in one of the forms `Put(n: 1)`, `Put {"n":1}`, `{"kind":"Put","n":1}`, or its name alone. */
-export function readSignal(heard: Shapes, line: string): Named {
+export function readSignal(accepted: Shapes, line: string): Named {
   if (line.length > largestMessage) throw new RangeError(`a signal has at most ${largestMessage} characters`)
   const [kind = ''] = /^\w*/.exec(line.trim()) ?? []
   const fields = line.trim().slice(kind.length).trim() || '{}'
   const json = fields.startsWith('{') && { ...(parseShallow(fields) as object), ...(kind !== '' && { kind }) }
-  const shape = shapeOf(heard, json || { kind })
+  const shape = shapeOf(accepted, json || { kind })
   return fromPlain(shape, json || readLiteral(shape, line), shape.name) as Named
 }
 
@@ -29,15 +29,15 @@ export function inBackground(): boolean {
 
 /** Splits the input into lines. An overlong line is truncated, but stays long enough for `readSignal` to refuse it. */
 export async function* linesOf(input: Readable): AsyncIterable<string> {
-  let begun = ''
+  let partial = ''
   for await (const chunk of input.setEncoding('utf8')) {
     for (const [i, part] of (chunk as string).split('\n').entries()) {
       if (i > 0) {
-        yield begun
-        begun = ''
+        yield partial
+        partial = ''
       }
-      if (begun.length <= largestMessage) begun += part
+      if (partial.length <= largestMessage) partial += part
     }
   }
-  yield begun
+  yield partial
 }

@@ -47,7 +47,7 @@ export function exitCodeOf(error: unknown): number {
 }
 
 /** Like corosync, identifies the local node by this machine's addresses. Returns undefined unless exactly one node matches. */
-export function ownOf(addresses: Iterable<readonly [NodeId, string]>): NodeId | undefined {
+export function localNodeOf(addresses: Iterable<readonly [NodeId, string]>): NodeId | undefined {
   const interfaces = Object.values(networkInterfaces()).flatMap(all => all ?? [])
   const here = new Set(interfaces.map(one => canonicalAddress(one.address)))
   const own = [...addresses].filter(([, address]) => here.has(canonicalAddress(address)))

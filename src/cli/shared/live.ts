@@ -5,20 +5,20 @@ import { ask, controlPath, Refusal } from '../../runtime/control/control.ts'
 import type { Request } from '../../runtime/protocol/request.ts'
 
 /** A request whose optional fields may be left out. */
-export type Question = Request extends infer R ? (R extends Request ? Pick<R, 'do'> & Partial<R> : never) : never
+export type NodeRequest = Request extends infer R ? (R extends Request ? Pick<R, 'do'> & Partial<R> : never) : never
 
 /** Sends a request to a node. Rejects with a `Refusal`, or with `Unreachable`. */
-export type Ask = <Answer>(request: Question, timeoutMs?: number) => Promise<Answer>
+export type Ask = <Answer>(request: NodeRequest, timeoutMs?: number) => Promise<Answer>
 
 /** No node answers. */
 export class Unreachable extends Error {}
 
 /** This exceeds the time for which a node tries to make a change. */
-export const patienceMs = 35_000
+export const requestTimeoutMs = 35_000
 
 export function nodeAt(state: string): Ask {
   const user = process.env.CIB_user
-  return async <Answer>(request: Question, timeoutMs = patienceMs) => {
+  return async <Answer>(request: NodeRequest, timeoutMs = requestTimeoutMs) => {
     try {
       if (user) await checkAccess(state, user)
       return (await ask(controlPath(state), request, timeoutMs)) as Answer
@@ -30,8 +30,8 @@ export function nodeAt(state: string): Ask {
 
 /** Rejects if the CIB's ACLs apply to the user on whose behalf this runs. A node without a CIB has none. */
 async function checkAccess(state: string, user: string): Promise<void> {
-  const request: Question = { do: 'cib-access', user }
-  await ask(controlPath(state), request, patienceMs).catch((error: Error) => {
+  const request: NodeRequest = { do: 'cib-access', user }
+  await ask(controlPath(state), request, requestTimeoutMs).catch((error: Error) => {
     if (!(error instanceof Refusal && error.message.startsWith('this node runs no resources'))) throw error
   })
 }

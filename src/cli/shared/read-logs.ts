@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { headOf, piecesOf } from '../../formats/input/files.ts'
-import { held } from '../../formats/input/held.ts'
+import { archiveMembers } from '../../formats/input/held.ts'
 import { keeper } from '../../logs/kept.ts'
 import type { LogText } from '../../logs/lines.ts'
 import { sieved } from '../../logs/sieve.ts'
@@ -27,7 +27,7 @@ export function logFileOf(argument: string): LogFile {
 }
 
 /** Groups logs by the node that wrote them, or returns an error message. `unread` receives notes about skipped input. */
-export async function tellersIn(
+export async function readLogSources(
   files: readonly LogFile[],
   conf: CorosyncConf | undefined,
   nameOf: (file: string) => string,
@@ -43,7 +43,7 @@ export async function tellersIn(
     // The logs of an archive were filtered while it was read.
     const text: LogText = {
       file: name,
-      pieces: held.has(file) ? () => piecesOf(file) : keep(() => sieved(piecesOf(file))),
+      pieces: archiveMembers.has(file) ? () => piecesOf(file) : keep(() => sieved(piecesOf(file))),
     }
     const logs = await survey(text, note => {
       unread.push(note)

@@ -26,7 +26,7 @@ export interface TimedSimulation {
 }
 
 /** The largest block sizes. Each block of walks has to fill its own step cache. */
-const most = { walks: 10_000, drills: 4 } as const
+const maxBlockSize = { walks: 10_000, drills: 4 } as const
 
 export const walksTask: Task<Simulated, Required<Walks>, TimedSimulation> = {
   name: 'walks',
@@ -43,7 +43,7 @@ export const walksTask: Task<Simulated, Required<Walks>, TimedSimulation> = {
   },
 }
 
-export const drillsTask: Task<Simulated, { readonly seed: number; readonly runs: number }, Drills> = {
+export const timedRunsTask: Task<Simulated, { readonly seed: number; readonly runs: number }, Drills> = {
   name: 'drills',
   prepare: async simulated => {
     const closed = await closedOf(simulated)
@@ -61,7 +61,7 @@ export async function spreadWalks(
   walks: Walks,
   ended: () => false | string,
 ): Promise<TimedSimulation> {
-  const jobs = blocks(walks.runs, leader.size, most.walks, (first, runs) => ({ ...walks, first, runs }))
+  const jobs = blocks(walks.runs, leader.size, maxBlockSize.walks, (first, runs) => ({ ...walks, first, runs }))
   const done = await leader.farm(walksTask, simulated, jobs, { ended, isLast: one => 'found' in one.simulation })
   const all = done.map(one => one.simulation)
   const runs = sum(all.map(one => one.runs))
@@ -77,14 +77,14 @@ export async function spreadWalks(
   return { simulation, cpuSeconds: sum(done.map(one => one.cpuSeconds)) }
 }
 
-export async function spreadDrills(
+export async function spreadTimedRuns(
   leader: Leader,
   simulated: Simulated,
   { seed, runs }: Pick<Drills, 'seed' | 'runs'>,
   ended: () => false | string,
 ): Promise<Drills> {
-  const jobs = blocks(runs, leader.size, most.drills, (from, to) => ({ seed: seed + from, runs: to - from }))
-  const all = await leader.farm(drillsTask, simulated, jobs, { ended, isLast: one => 'found' in one })
+  const jobs = blocks(runs, leader.size, maxBlockSize.drills, (from, to) => ({ seed: seed + from, runs: to - from }))
+  const all = await leader.farm(timedRunsTask, simulated, jobs, { ended, isLast: one => 'found' in one })
   return all.reduce((a, b) => ({
     ...b,
     seed,

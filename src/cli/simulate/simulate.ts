@@ -16,7 +16,7 @@ import { noModel } from '../../specs/no-model.ts'
 import { printProblems } from '../../specs/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
-import { drillsTask, spreadDrills, spreadWalks, type TimedSimulation, walksTask } from './blocks.ts'
+import { spreadTimedRuns, spreadWalks, type TimedSimulation, timedRunsTask, walksTask } from './blocks.ts'
 
 export interface SimulateOptions {
   readonly seed?: number
@@ -28,10 +28,10 @@ export interface SimulateOptions {
   readonly spec?: string
 }
 
-const usualRuns = 10_000
-const usualDepth = 500
-const usualDrills = 100
-const usualSeconds = 60
+const defaultWalks = 10_000
+const defaultDepth = 500
+const defaultTimedRuns = 100
+const defaultSeconds = 60
 
 /**
  * Runs random walks, or timed simulation runs for models with running clocks. Exit codes: 0 no violation, 1 a violation, 2 the walks
@@ -39,7 +39,7 @@ const usualSeconds = 60
  */
 export function run(names: readonly string[], options: SimulateOptions): Promise<number> {
   return onRanks(
-    async () => [walksTask, drillsTask],
+    async () => [walksTask, timedRunsTask],
     leader => simulate(names, options, leader),
   )
 }
@@ -55,7 +55,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   const machineOf = await linkMachines(specs.program)
   const seed = options.seed ?? randomInt(1_000_000)
   const results: TimedSimulation[] = []
-  const drilled: Drills[] = []
+  const timedResults: Drills[] = []
   for (const name of names) {
     const model = all.get(name)
     const closed = model && close(model, specs.program, machineOf)
@@ -73,35 +73,35 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
     const limits = {
       ...noLimits,
       bytes: options.maxMemory === undefined ? defaultMemoryLimit() : options.maxMemory * 2 ** 20,
-      enough: stopCondition(interrupt, options.maxSeconds ?? usualSeconds),
+      enough: stopCondition(interrupt, options.maxSeconds ?? defaultSeconds),
     }
     const simulated = { sources: specs.sources, model: name, maxMemory: options.maxMemory }
     if (model.world.running) {
-      const seeds = { seed, runs: options.runs ?? usualDrills }
+      const seeds = { seed, runs: options.runs ?? defaultTimedRuns }
       const drills = await (leader
-        ? spreadDrills(leader, simulated, seeds, limits.enough)
-        : drill(closed, seeds, limits))
+        ? spreadTimedRuns(leader, simulated, seeds, limits.enough)
+        : runTimed(closed, seeds, limits))
       interrupt.release()
       clearProgress()
-      drilled.push(drills)
+      timedResults.push(drills)
       if (!options.json) process.stdout.write(simulationRunsText(drills, ink()))
       continue
     }
-    const walks = { seed, runs: options.runs ?? usualRuns, depth: options.depth ?? usualDepth }
+    const walks = { seed, runs: options.runs ?? defaultWalks, depth: options.depth ?? defaultDepth }
     const result = await (leader ? spreadWalks(leader, simulated, walks, limits.enough) : walk(closed, walks, limits))
     interrupt.release()
     clearProgress()
     results.push(result)
     if (!options.json)
-      process.stdout.write(simulationText(result.simulation, result.cpuSeconds, again(name, walks), ink()))
+      process.stdout.write(simulationText(result.simulation, result.cpuSeconds, repeatCommand(name, walks), ink()))
   }
   if (options.json)
-    process.stdout.write(`${JSON.stringify({ ...simulationJson(results), drills: drilled }, null, 2)}\n`)
-  if (results.some(one => one.simulation.found) || drilled.some(one => one.found)) return 1
+    process.stdout.write(`${JSON.stringify({ ...simulationJson(results), drills: timedResults }, null, 2)}\n`)
+  if (results.some(one => one.simulation.found) || timedResults.some(one => one.found)) return 1
   return results.some(one => one.simulation.limit !== undefined) ? 2 : 0
 }
 
-function drill(model: ClosedModel, { seed, runs }: Pick<Drills, 'seed' | 'runs'>, limits: Limits): Promise<Drills> {
+function runTimed(model: ClosedModel, { seed, runs }: Pick<Drills, 'seed' | 'runs'>, limits: Limits): Promise<Drills> {
   const drills = drilling(model, seed, runs, () => limits.enough() !== false)
   return drive(drills, now => progress(model.name, now.runs, now.steps))
 }
@@ -113,7 +113,7 @@ async function walk(model: ClosedModel, walks: Walks, limits: Limits): Promise<T
   return { simulation, cpuSeconds: (used.user + used.system) / 1e6 }
 }
 
-function again(name: string, walks: { seed: number; runs: number; depth: number }): string {
+function repeatCommand(name: string, walks: { seed: number; runs: number; depth: number }): string {
   return `muster simulate ${name} --seed ${walks.seed} --runs ${walks.runs} --depth ${walks.depth}`
 }
 

@@ -12,8 +12,8 @@ import { clearProgress, exploreModel, ink } from '../../search/explore-models.ts
 import { type Drills, drilling } from '../../simulate/drill.ts'
 import { runScenario } from '../../simulate/scenario.ts'
 import { linkMachines, type Source, specFolder } from '../../specs/load.ts'
-import { basesIn, largest } from '../check/selection.ts'
-import { judgeTraces, type TraceOptions } from '../conform/traces.ts'
+import { basesIn, maxDefaultStates } from '../check/selection.ts'
+import { checkTraceFiles, type TraceOptions } from '../conform/traces.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 
 export interface Outcome {
@@ -23,7 +23,7 @@ export interface Outcome {
   readonly details?: string
 }
 
-const drills = 20
+const timedRuns = 20
 
 const outcome = (ok: boolean, title: string, ...details: readonly string[]): Outcome => ({
   status: ok ? 'ok' : 'FAILED',
@@ -42,8 +42,8 @@ export async function* outcomesOf(
   for (const model of own.flatMap(one => one.models)) {
     const skipped = (why: string): Outcome => ({ status: 'skipped', title: `model ${model.name}: ${why}` })
     if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base model without `expect`')
-    else if ((model.expect.distinct ?? 0) > largest) yield skipped('large; `muster check --nightly` explores it')
-    else yield model.world.running ? drilled(model, program) : explored(model, program)
+    else if ((model.expect.distinct ?? 0) > maxDefaultStates) yield skipped('large; `muster check --nightly` explores it')
+    else yield model.world.running ? testBySimulation(model, program) : testBySearch(model, program)
   }
   const machineOf = await linkMachines(program)
   for (const scenario of own.flatMap(one => one.scenarios)) {
@@ -55,14 +55,14 @@ export async function* outcomesOf(
       yield outcome(false, title, `${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`))
     }
   }
-  for (const mutant of own.flatMap(one => one.mutants)) yield caught(mutant, sources)
+  for (const mutant of own.flatMap(one => one.mutants)) yield testMutant(mutant, sources)
   const traces = path.relative('.', path.join(options.spec ?? specFolder(), '..', 'traces')) || '.'
-  for (const { name, files } of runsIn(traces)) yield rechecked(name, files, options)
+  for (const { name, files } of runsIn(traces)) yield testTrace(name, files, options)
 }
 
-async function explored(model: TModel, program: TProgram): Promise<Outcome> {
+async function testBySearch(model: TModel, program: TProgram): Promise<Outcome> {
   // An edit may have made the state space infinite, so the search is bounded.
-  const result = await exploreModel(model, program, await linkMachines(program), { maxStates: 2 * largest })
+  const result = await exploreModel(model, program, await linkMachines(program), { maxStates: 2 * maxDefaultStates })
   clearProgress()
   if (result.refused.length > 0) return outcome(false, `model ${model.name}`, ...result.refused)
   const { verdict, distinct } = result.report
@@ -71,11 +71,11 @@ async function explored(model: TModel, program: TProgram): Promise<Outcome> {
   return outcome(ok, title, ...result.unmet, ...result.notes, checkText(result.report, result.cpuSeconds, ink()))
 }
 
-async function drilled(model: TModel, program: TProgram): Promise<Outcome> {
+async function testBySimulation(model: TModel, program: TProgram): Promise<Outcome> {
   const closed = close(model, program, await linkMachines(program))
   const refused = [...closed.refused, ...whyNotRun(closed), ...whyNotChecked(closed)]
   if (refused.length > 0) return outcome(false, `model ${model.name}`, ...refused)
-  const all = [...drilling(closed, 1, drills, () => false)].at(-1) as Drills
+  const all = [...drilling(closed, 1, timedRuns, () => false)].at(-1) as Drills
   const expected = model.expect.violated.map(one => one.property)
   const ok = all.found ? expected.includes(all.found.property) : expected.length === 0
   return outcome(
@@ -85,7 +85,7 @@ async function drilled(model: TModel, program: TProgram): Promise<Outcome> {
   )
 }
 
-function caught(mutant: TMutant, sources: readonly Source[]): Outcome {
+function testMutant(mutant: TMutant, sources: readonly Source[]): Outcome {
   const title = `mutant ${mutant.name}`
   const errors = mutated(sources, mutant).diagnostics.filter(one => one.severity === 'error')
   if (errors.length > 0)
@@ -125,9 +125,9 @@ function runsIn(folder: string): { readonly name: string; readonly files: readon
   ].filter(one => one.files.length > 0)
 }
 
-async function rechecked(name: string, files: readonly string[], options: TraceOptions): Promise<Outcome> {
+async function testTrace(name: string, files: readonly string[], options: TraceOptions): Promise<Outcome> {
   const expected = /\.(rejected|undetermined)(\.|$)/.exec(path.basename(name))?.[1] ?? 'accepted'
-  const found = await judgeTraces(files, options)
+  const found = await checkTraceFiles(files, options)
   if (typeof found === 'string') return outcome(false, `trace ${name}`, found)
   return outcome(
     found.judgement === expected,

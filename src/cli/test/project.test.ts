@@ -19,8 +19,8 @@ test.each([
   ['expect 3.phase == Holding', 'expect 3.phase == Idle', /FAILED {2}scenario .*\n +\S*spec\/lock.mu:\d+/],
   ['to `true`', 'to `size(queue) < 2`', /FAILED {2}mutant GrantsAtOnce: not caught/],
   ['change `size', 'change `length', /FAILED {2}mutant .*\n.*occurs 0 times/],
-])('muster test fails when %s becomes %s', async (from, to, told) => {
-  expect(await tested(lock.replace(from, to))).toEqual({ code: 1, text: expect.stringMatching(told) })
+])('muster test fails when %s becomes %s', async (from, to, pattern) => {
+  expect(await tested(lock.replace(from, to))).toEqual({ code: 1, text: expect.stringMatching(pattern) })
 })
 
 test('a trace that cannot be read does not pass for a rejected one', async () => {

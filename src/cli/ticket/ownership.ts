@@ -27,7 +27,7 @@ export const release: Action = {
   run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-release', ticket })),
 }
 
-const words: Readonly<Record<string, string>> = {
+const resultMessages: Readonly<Record<string, string>> = {
   Success: 'done',
   More: 'requested; the election has no result yet',
   Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
@@ -44,6 +44,6 @@ const words: Readonly<Record<string, string>> = {
 /** Renders a `Result` of the spec as a message. */
 export function outcomeOf(ticket: string, answer: Answer): Outcome {
   const { result, owner, cause } = answer
-  const line = `${ticket}: ${words[result] ?? (cause ? 'refused' : result)}${owner ? `, ${owner}` : ''}${cause ? `: ${cause}` : ''}`
+  const line = `${ticket}: ${resultMessages[result] ?? (cause ? 'refused' : result)}${owner ? `, ${owner}` : ''}${cause ? `: ${cause}` : ''}`
   return { answer, lines: [line], done: ['Success', 'Idle', 'Released'].includes(result) }
 }

@@ -20,7 +20,7 @@ const ownFlags = Object.values(actions)
   .filter(flag => flag !== 'immediate')
 
 /** This exceeds the time that a member waits for an election or a revoke. */
-const patience = 65_000
+const timeoutMs = 65_000
 
 /** `muster ticket`: runs one action. Exit codes: 0 done, 1 refused or pending, 4 misuse or no member answers. */
 export async function run(name: string, operands: readonly string[], options: TicketOptions): Promise<number> {
@@ -33,7 +33,7 @@ export async function run(name: string, operands: readonly string[], options: Ti
   if (stray)
     return fail(`${name} takes no --${stray.replace(/[A-Z]/, letter => `-${letter.toLowerCase()}`)}; nothing was done`)
   const member = (request =>
-    ask(controlPath(options.state), request, patience).catch((error: Error) => {
+    ask(controlPath(options.state), request, timeoutMs).catch((error: Error) => {
       throw new Error(`${options.state}: ${error.message}`)
     })) as Ask
   try {

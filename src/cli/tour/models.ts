@@ -20,22 +20,22 @@ const tourModels: readonly string[] = [
 ]
 
 /** Explores the tour's models. It counts those that match their `expect`, and names the others. */
-export async function explored(program: TProgram, say: (line: string) => void): Promise<Part> {
+export async function exploreTourModels(program: TProgram, print: (line: string) => void): Promise<Part> {
   const machineOf = await linkMachines(program)
   const all = modelsOf(program)
   const models = tourModels.map(name => all.get(name) as TModel)
   const wrong: string[] = []
-  let [states, surprises] = [0, 0]
+  let [states, expectedViolations] = [0, 0]
   for (const model of models) {
     const { report, unmet, refused } = await exploreModel(model, program, machineOf)
     clearProgress()
     states += report.distinct
     const bad = [...unmet, ...refused].join('; ')
-    if (report.verdict === 'violated' && bad === '') surprises++
+    if (report.verdict === 'violated' && bad === '') expectedViolations++
     if (bad === '') continue
     wrong.push(`${model.name}: ${bad}`)
-    say(`     BAD ${model.name} ${bad}`)
+    print(`     BAD ${model.name} ${bad}`)
   }
-  const told = `${models.length} models, ${states.toLocaleString('en-GB')} states: ${models.length - surprises} hold, ${surprises} produce their expected counterexample`
+  const told = `${models.length} models, ${states.toLocaleString('en-GB')} states: ${models.length - expectedViolations} hold, ${expectedViolations} produce their expected counterexample`
   return { what: 'check', good: wrong.length === 0, told: wrong.length === 0 ? told : wrong.join('\n') }
 }

@@ -11,7 +11,7 @@ import { type NodeProcess, nodeProcess, type ProcessOptions } from '../../launch
 import { packageRoot } from '../../specs/load.ts'
 
 /** The daemons of the tour, each in its own process on loopback. */
-export interface Stage {
+export interface Deployment {
   /** The first site: three nodes of one ring. */
   readonly nodes: readonly NodeProcess[]
   /** The satellites of that ring. */
@@ -33,11 +33,11 @@ const satellites = [101, 102]
 const boothMembers = ['127.0.0.31', '127.0.0.32', '127.0.0.33']
 
 /** Writes the configuration files and prepares the processes. `rebooted` is called when a fenced node is up again. */
-export async function setStage(folder: string, rebooted: (id: NodeId) => void): Promise<Stage> {
+export async function prepareDeployment(folder: string, rebooted: (id: NodeId) => void): Promise<Deployment> {
   const examples = path.join(packageRoot(), 'conformance', 'examples')
   const { conf: example } = await loadCorosyncConf(path.join(examples, 'three-nodes.conf'))
   if (!example) throw new Error('the three-node example is invalid')
-  const written = (name: string, text: string) => {
+  const writeFile = (name: string, text: string) => {
     writeFileSync(path.join(folder, name), text, { mode: 0o600 })
     return path.join(folder, name)
   }
@@ -45,10 +45,10 @@ export async function setStage(folder: string, rebooted: (id: NodeId) => void): 
   const alone = await onLoopback(oneNode(example))
   const list = satellites.map((id, i) => `satellite ${id} 127.0.0.${21 + i}:`)
   const ports = await Promise.all(satellites.map((_, i) => freePort(`127.0.0.${21 + i}`)))
-  written('key', randomBytes(256).toString('hex'))
-  const beyond = written('satellites', `key key\n${list.map((line, i) => `${line}${ports[i]}\n`).join('')}`)
-  const booth = written('booth.conf', boothConf(await freePort('127.0.0.31')))
-  const made = (options: Omit<ProcessOptions, 'cli' | 'folder' | 'trace' | 'seed' | 'log'>, name: string) => {
+  writeFile('key', randomBytes(256).toString('hex'))
+  const satellitesFile = writeFile('satellites', `key key\n${list.map((line, i) => `${line}${ports[i]}\n`).join('')}`)
+  const booth = writeFile('booth.conf', boothConf(await freePort('127.0.0.31')))
+  const createProcess = (options: Omit<ProcessOptions, 'cli' | 'folder' | 'trace' | 'seed' | 'log'>, name: string) => {
     const home = path.join(folder, name)
     mkdirSync(home, { recursive: true })
     return nodeProcess({
@@ -63,18 +63,18 @@ export async function setStage(folder: string, rebooted: (id: NodeId) => void): 
     })
   }
   const [ringConf, aloneConf] = [
-    written('corosync.conf', printCorosyncConf(ring)),
-    written('other.conf', printCorosyncConf(alone)),
+    writeFile('corosync.conf', printCorosyncConf(ring)),
+    writeFile('other.conf', printCorosyncConf(alone)),
   ]
-  const more = ['--cib', path.join(examples, 'cib', 'trial.xml'), '--satellites', beyond]
+  const more = ['--cib', path.join(examples, 'cib', 'trial.xml'), '--satellites', satellitesFile]
   const trace = (name: string) => path.join(folder, `${name}.jsonl`)
   const homes = [path.join(folder, 'node-1'), path.join(folder, 'other'), undefined]
   return {
-    nodes: ring.nodes.map(({ id }) => made({ id, config: ringConf, more, rebooted: () => rebooted(id) }, `node-${id}`)),
-    satellites: satellites.map(id => made({ id, verb: 'satellite', config: beyond }, `satellite-${id}`)),
-    other: made({ id: 1, config: aloneConf, more: ['--cib', path.join(examples, 'cib', 'one-shop.xml')] }, 'other'),
+    nodes: ring.nodes.map(({ id }) => createProcess({ id, config: ringConf, more, rebooted: () => rebooted(id) }, `node-${id}`)),
+    satellites: satellites.map(id => createProcess({ id, verb: 'satellite', config: satellitesFile }, `satellite-${id}`)),
+    other: createProcess({ id: 1, config: aloneConf, more: ['--cib', path.join(examples, 'cib', 'one-shop.xml')] }, 'other'),
     booth: homes.map((home, i) =>
-      made(
+      createProcess(
         { id: i + 1, config: booth, more: ['--registry', ...(home === undefined ? [] : ['--cib', home])] },
         `booth-${i + 1}`,
       ),

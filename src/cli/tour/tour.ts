@@ -9,48 +9,48 @@ import { ink } from '../../search/explore-models.ts'
 import { loadSpecs, shippedFolder } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
 import { commandName } from '../../specs/project.ts'
-import { explored } from './models.ts'
+import { exploreTourModels } from './models.ts'
 import { exitCodeOf, type Part } from './part.ts'
-import type { Stage } from './stage.ts'
-import { play } from './story.ts'
+import type { Deployment } from './stage.ts'
+import { demonstrate } from './story.ts'
 
 /**
  * `muster tour`, which `npm start` runs: explores some shipped models, runs real clusters through faults, checks their traces, and prints
  * a summary. Exit codes: 0 all passed, 2 a timeout, 1 any other failure.
  */
 export async function run(options: { readonly json?: boolean }): Promise<number> {
-  const say = (line: string) => void process.stderr.write(`${line}\n`)
+  const print = (line: string) => void process.stderr.write(`${line}\n`)
   compileBriefly()
   const specs = await loadSpecs(shippedFolder())
   printProblems(specs)
   if (!specs.program) return 4
-  say(
+  print(
     '1/3  Checking models of membership, quorum, resources, tickets and satellites: every interleaving within their bounds.',
   )
-  const parts = [await explored(specs.program, say)]
-  say(`     ${parts[0]?.told}`)
-  say('\n2/3  Running two sites on this machine: three nodes with resources and satellites, and a single node.')
+  const parts = [await exploreTourModels(specs.program, print)]
+  print(`     ${parts[0]?.told}`)
+  print('\n2/3  Running two sites on this machine: three nodes with resources and satellites, and a single node.')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-'))
   const began = performance.now()
   let facts = 0
   const fact = (text: string) => {
     facts++
-    say(`     ${((performance.now() - began) / 1000).toFixed(0).padStart(2)} s  ${text}`)
+    print(`     ${((performance.now() - began) / 1000).toFixed(0).padStart(2)} s  ${text}`)
   }
-  const { stage, wrong, timedOut } = await play(folder, fact)
+  const { stage, wrong, timedOut } = await demonstrate(folder, fact)
   const ran = `${facts} checks passed: resources failed over after a node crash and a partition`
   const good = wrong.length === 0
   parts.push({ what: 'run', good, told: good ? ran : wrong.join('; '), ...(timedOut && { timedOut: true }) })
-  say('\n3/3  Checking every recorded step against the same specs.')
-  const judged = await rechecked(specs.program, stage, folder, timedOut)
-  parts.push(judged)
-  if (judged.good) rmSync(folder, { recursive: true, force: true })
+  print('\n3/3  Checking every recorded step against the same specs.')
+  const conformance = await checkTraces(specs.program, stage, folder, timedOut)
+  parts.push(conformance)
+  if (conformance.good) rmSync(folder, { recursive: true, force: true })
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, parts }, null, 2)}\n`)
   else process.stdout.write(summary(parts))
   return exitCodeOf(parts)
 }
 
-async function rechecked(program: TProgram, { traces }: Stage, folder: string, timedOut: boolean): Promise<Part> {
+async function checkTraces(program: TProgram, { traces }: Deployment, folder: string, timedOut: boolean): Promise<Part> {
   const laws = await lawsOf(program)
   // A process that was slow to start may have no trace yet.
   const groups = [traces.ring, traces.other, traces.booth].map(files => (timedOut ? files.filter(existsSync) : files))

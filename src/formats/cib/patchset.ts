@@ -72,12 +72,12 @@ function addressableIn({ children }: Element): ReadonlySet<Element> {
 
 /** Maps each new child to the index of its old version, or to -1. A child that is not addressable matches only if unchanged. */
 function originsOf(before: Element, after: Element, addressable: ReadonlySet<Element>): readonly number[] {
-  const places = new Map<string, number[]>()
+  const indices = new Map<string, number[]>()
   for (const [at, child] of [...before.children.entries()].reverse()) {
     const key = addressable.has(child) ? stepTo(child) : ` ${printVerbatim(child)}`
-    if (places.get(key)?.push(at) === undefined) places.set(key, [at])
+    if (indices.get(key)?.push(at) === undefined) indices.set(key, [at])
   }
-  return after.children.map(one => (places.get(stepTo(one)) ?? places.get(` ${printVerbatim(one)}`))?.pop() ?? -1)
+  return after.children.map(one => (indices.get(stepTo(one)) ?? indices.get(` ${printVerbatim(one)}`))?.pop() ?? -1)
 }
 
 /** A longest ascending subsequence, without the negative numbers. */

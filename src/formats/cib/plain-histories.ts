@@ -21,25 +21,25 @@ export class PlainHistories {
   /** Returns the end offset of the plain histories that begin at `from`. */
   end(from: number): number {
     for (let at = from; ; ) {
-      const next = this.#behindResource(at)
+      const next = this.#afterResource(at)
       if (next < 0) return at
       at = next
     }
   }
 
   /** Yields the elements of a range that `end` has accepted. */
-  *read(from: number, upTo: number, start: Place): Generator<Element> {
+  *read(from: number, upTo: number, start: Position): Generator<Element> {
     const text = this.#text
-    const placeOf = places(text, from, upTo, start)
+    const positionOf = positionsIn(text, from, upTo, start)
     const element = (tags: Tags, at: number): Element => {
-      const { line, column } = placeOf(at)
+      const { line, column } = positionOf(at)
       return { name: tags.name, attributes: tags.attributesAt(text, at), children: [], line, column }
     }
     for (let at = from; at < upTo; ) {
-      const resource = element(this.#resources, behindBlanks(text, at))
+      const resource = element(this.#resources, skipWhitespace(text, at))
       at = this.#resources.end
       if (!isEmpty(text, at)) {
-        for (at = behindBlanks(text, at); text[at + 1] !== '/'; at = behindBlanks(text, this.#operations.end))
+        for (at = skipWhitespace(text, at); text[at + 1] !== '/'; at = skipWhitespace(text, this.#operations.end))
           resource.children.push(element(this.#operations, at))
         at += closing.length
       }
@@ -48,45 +48,45 @@ export class PlainHistories {
   }
 
   /** Returns the offset after the plain `lrm_resource` at `from`, or -1 if there is none. */
-  #behindResource(from: number): number {
+  #afterResource(from: number): number {
     const text = this.#text
-    if (!this.#resources.standsAt(text, behindBlanks(text, from))) return -1
+    if (!this.#resources.matchesAt(text, skipWhitespace(text, from))) return -1
     if (isEmpty(text, this.#resources.end)) return this.#resources.end
-    let at = behindBlanks(text, this.#resources.end)
-    while (text[at + 1] !== '/' && this.#operations.standsAt(text, at) && isEmpty(text, this.#operations.end))
-      at = behindBlanks(text, this.#operations.end)
+    let at = skipWhitespace(text, this.#resources.end)
+    while (text[at + 1] !== '/' && this.#operations.matchesAt(text, at) && isEmpty(text, this.#operations.end))
+      at = skipWhitespace(text, this.#operations.end)
     return text.startsWith(closing, at) ? at + closing.length : -1
   }
 }
 
 const closing = '</lrm_resource>'
 
-type Place = Pick<Element, 'line' | 'column'>
+type Position = Pick<Element, 'line' | 'column'>
 
 /** Returns a function from offsets in a range to line and column. It must be called with ascending offsets. */
-export function places(text: string, from: number, upTo: number, start: Place): (offset: number) => Place {
-  const stretch = text.slice(from, upTo)
+export function positionsIn(text: string, from: number, upTo: number, start: Position): (offset: number) => Position {
+  const range = text.slice(from, upTo)
   let line = start.line
   let lineBegins = 1 - start.column
-  let lineEnds = stretch.indexOf('\n')
+  let lineEnds = range.indexOf('\n')
   return offset => {
     for (; lineEnds >= 0 && lineEnds < offset - from; line++) {
       lineBegins = lineEnds + 1
-      lineEnds = stretch.indexOf('\n', lineBegins)
+      lineEnds = range.indexOf('\n', lineBegins)
     }
     return { line, column: offset - from - lineBegins + 1 }
   }
 }
 
-function behindBlanks(text: string, from: number): number {
+function skipWhitespace(text: string, from: number): number {
   let at = from
   while (text[at] === ' ' || text[at] === '\n' || text[at] === '\t' || (text[at] === '\r' && text[at + 1] === '\n'))
     at++
   return at
 }
 
-function isEmpty(text: string, behindTag: number): boolean {
-  return text[behindTag - 2] === '/'
+function isEmpty(text: string, afterTag: number): boolean {
+  return text[afterTag - 2] === '/'
 }
 
 /** Tags with the same attributes in the same order. */
@@ -96,7 +96,7 @@ interface Form {
 }
 
 const value = '[^\\0-\\x1f"&<\\x7f-\\uffff]*'
-const mostForms = 32
+const maxForms = 32
 
 /** Matches the tags of one element name, and learns a pattern for each new list of attributes. */
 class Tags {
@@ -111,7 +111,7 @@ class Tags {
     this.#any = new RegExp(`<${name}(?: [a-z][\\w-]{0,40}="${value}"){1,40}/?>`, 'y')
   }
 
-  standsAt(text: string, at: number): boolean {
+  matchesAt(text: string, at: number): boolean {
     const forms = this.#forms
     for (let i = 0; i < forms.length; i++) {
       const form = forms[i] as Form
@@ -123,7 +123,7 @@ class Tags {
       if (i > 0) forms.splice(i - 1, 2, form, forms[i - 1] as Form)
       return true
     }
-    return this.#learn(text, at) && this.standsAt(text, at)
+    return this.#learn(text, at) && this.matchesAt(text, at)
   }
 
   attributesAt(text: string, at: number): Element['attributes'] {
@@ -139,7 +139,7 @@ class Tags {
 
   #learn(text: string, at: number): boolean {
     this.#any.lastIndex = at
-    const tag = this.#forms.length < mostForms ? this.#any.exec(text)?.[0] : undefined
+    const tag = this.#forms.length < maxForms ? this.#any.exec(text)?.[0] : undefined
     if (tag === undefined) return false
     const names = [...tag.matchAll(/ ([\w-]+)="[^"]*"/g)].map(found => found[1] as string)
     if (new Set(names).size < names.length) return false

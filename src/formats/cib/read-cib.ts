@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { nearest } from '../nearest.ts'
 import { tooManyInstances } from './instances.ts'
-import { unsoundIn } from './unsound.ts'
+import { findDefect } from './unsound.ts'
 import { upgraded } from './upgrade.ts'
 import { childrenOf, type Element, readXml, within } from './xml.ts'
 
@@ -12,7 +12,7 @@ export interface ReadCib {
 }
 
 /** The limit applies to each diagnostic code separately. */
-const mostWarnings = 100
+const maxWarnings = 100
 
 /**
  * Reads a CIB in XML, and never throws. This is the entry to the folder: `xml` parses, `upgrade` converts from Pacemaker 1, `schema`
@@ -36,21 +36,21 @@ export function cibFrom({ root, diagnostics }: ReadCib, text: string, file: stri
     const what = `${many.count} instances of a clone or bundle exceed the limit`
     return { root: undefined, diagnostics: [at(many.at, 'error', 'CB003', what)] }
   }
-  const unsound = unsoundIn(within(root, 'configuration') as Element)
+  const unsound = findDefect(within(root, 'configuration') as Element)
   if (unsound) return { root: undefined, diagnostics: [at(unsound.at, 'error', unsound.code, unsound.what)] }
   const changes: Diagnostic[] = []
   const current = upgraded(root, (element, what) => {
-    if (changes.length < mostWarnings) changes.push(at(element, 'warning', 'CB010', `since Pacemaker 2 ${what}`))
+    if (changes.length < maxWarnings) changes.push(at(element, 'warning', 'CB010', `since Pacemaker 2 ${what}`))
   })
-  return { root: current, diagnostics: [...diagnostics, ...missingIn(root, at), ...changes] }
+  return { root: current, diagnostics: [...diagnostics, ...unknownResourceWarnings(root, at), ...changes] }
 }
 
-function missingIn(root: Element, at: ReturnType<typeof findingsIn>): readonly Diagnostic[] {
+function unknownResourceWarnings(root: Element, at: ReturnType<typeof findingsIn>): readonly Diagnostic[] {
   const ids = idsOf(within(root, 'configuration'))
   const missing = (within(root, 'configuration', 'constraints')?.children ?? []).flatMap(element =>
     namesIn(element).flatMap(id => (ids.has(id) ? [] : [{ element, id }])),
   )
-  return missing.slice(0, mostWarnings).map(({ element, id }) => {
+  return missing.slice(0, maxWarnings).map(({ element, id }) => {
     const close = nearest(id, ids)
     const hint = close === undefined ? undefined : `did you mean ${close}?`
     return at(

@@ -170,7 +170,7 @@ Node Attributes:
 
 const texts = { crm, commands, pcs9, pcs10, pcs12 }
 const rootOf = (text: string) => readPosted(text, 'post').root as Element
-const said = (text: string, code: string) =>
+const messagesOf = (text: string, code: string) =>
   readPosted(text, 'post')
     .diagnostics.filter(one => one.code === code)
     .map(({ span, message }) => `${span.line}:${span.column} ${message}`)
@@ -192,7 +192,7 @@ describe.each(Object.entries(texts))('%s', (_, text) => {
     ],
     ['without indents', text.replace(/^\s+/gm, '')],
   ])('the text %s has the same content as the XML', (_, posted) => {
-    expect(said(posted, 'CB008')).toEqual([])
+    expect(messagesOf(posted, 'CB008')).toEqual([])
     expect(factsOf(rootOf(posted))).toEqual(factsOf(rootOf(xml)))
     expect(looksPosted(posted)).toBe(true)
   })
@@ -205,7 +205,7 @@ test('a value has its line and column', () => {
 
 test('a status gives the running and the failed resources', () => {
   const text = `${crm.replace('-50', '0')}\n${status}`
-  expect(said(text, 'CB008')).toEqual([])
+  expect(messagesOf(text, 'CB008')).toEqual([])
   expect([planned(text), planned(status)]).toEqual([[], []])
   expect(planned(text.replace('Started a', 'FAILED a'))).toEqual(['ip_start_0', 'ip_stop_0'])
   expect(planned(text.replace('with quorum', 'WITHOUT quorum'))).toContain('ip_stop_0')
@@ -219,15 +219,15 @@ test('a status gives the running and the failed resources', () => {
 test('ignored lines and assumptions are reported', () => {
   const text =
     'Dear all\nprimitive website apache\norder o soon: x y\ncolocation c inf: websit db:Master\npcs resource relocate run'
-  expect(said(text, 'CB008').map(one => one.split(' ')[0])).toEqual(['1:1', '3:9', '5:1'])
-  expect(said(text, 'CB009').join()).toMatch(
+  expect(messagesOf(text, 'CB008').map(one => one.split(' ')[0])).toEqual(['1:1', '3:9', '5:1'])
+  expect(messagesOf(text, 'CB009').join()).toMatch(
     /is website meant.*node1, node2.*working device.*promotion scores.*no status/,
   )
-  expect(said('Dear all', 'CB004')).toHaveLength(1)
+  expect(messagesOf('Dear all', 'CB004')).toHaveLength(1)
 })
 
 test('a resource cannot contain itself', () => {
-  expect(said('group g h\ngroup h g\nclone c c', 'CB008')).toHaveLength(2)
+  expect(messagesOf('group g h\ngroup h g\nclone c c', 'CB008')).toHaveLength(2)
 })
 
 test('any mixture of lines and words is read or refused, with positions inside the text', () => {

@@ -7,15 +7,15 @@ const referring = new Set(['obj_ref', 'resource_ref', 'role', 'node'])
 export function repeatedIds(configuration: Element): readonly (readonly [again: Element, first: Element])[] {
   const seen = new Map<string, Element>()
   const found: [Element, Element][] = []
-  function look(element: Element): void {
+  function visit(element: Element): void {
     const { id } = element.attributes
     if (id !== undefined && !referring.has(element.name)) {
       const first = seen.get(id)
       if (first) found.push([element, first])
       else seen.set(id, element)
     }
-    for (const child of element.children) look(child)
+    for (const child of element.children) visit(child)
   }
-  look(configuration)
+  visit(configuration)
   return found
 }

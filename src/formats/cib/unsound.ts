@@ -1,22 +1,22 @@
 import { childrenOf, type Element, within } from './xml.ts'
 
 /** A defect that prevents scheduling a configuration. */
-export interface Unsound {
+export interface Defect {
   readonly at: Element
   readonly code: 'CB003' | 'CB011'
   readonly what: string
 }
 
 /** These limits are far beyond any real cluster. */
-const most = { nodes: 5_000, pairs: 1_000_000, referred: 2_000_000, depth: 64 }
+const limits = { nodes: 5_000, pairs: 1_000_000, referred: 2_000_000, depth: 64 }
 
 /** Finds too many nodes, invalid nesting of resources, and references or sets that expand beyond the limits. */
-export function unsoundIn(configuration: Element): Unsound | undefined {
-  const beyond = within(configuration, 'nodes')?.children[most.nodes]
-  if (beyond) return { at: beyond, code: 'CB003', what: `there are more than ${most.nodes} nodes` }
+export function findDefect(configuration: Element): Defect | undefined {
+  const excess = within(configuration, 'nodes')?.children[limits.nodes]
+  if (excess) return { at: excess, code: 'CB003', what: `there are more than ${limits.nodes} nodes` }
   return (
     misnested(within(configuration, 'resources')?.children ?? []) ??
-    endless(configuration) ??
+    unboundedReference(configuration) ??
     tooManyPairs(configuration)
   )
 }
@@ -30,11 +30,11 @@ export const mayHold: ReadonlyMap<string, readonly string[]> = new Map([
   ['bundle', ['primitive']],
 ])
 
-function misnested(resources: readonly Element[]): Unsound | undefined {
+function misnested(resources: readonly Element[]): Defect | undefined {
   for (const one of resources) {
     const members = one.children.filter(child => mayHold.has(child.name) && child.attributes.id !== undefined)
-    const stranger = members.find(member => mayHold.get(one.name)?.includes(member.name) === false)
-    if (stranger) return { at: stranger, code: 'CB011', what: `a ${stranger.name} cannot be in a ${one.name}` }
+    const misplaced = members.find(member => mayHold.get(one.name)?.includes(member.name) === false)
+    if (misplaced) return { at: misplaced, code: 'CB011', what: `a ${misplaced.name} cannot be in a ${one.name}` }
     if (members.length === 0 && /^(?:group|clone|master)$/.test(one.name))
       return { at: one, code: 'CB011', what: `this ${one.name} has no resource in it` }
     const inner = misnested(members)
@@ -43,12 +43,12 @@ function misnested(resources: readonly Element[]): Unsound | undefined {
   return undefined
 }
 
-function visit(element: Element, look: (element: Element) => void): void {
-  look(element)
-  for (const child of element.children) visit(child, look)
+function visit(element: Element, callback: (element: Element) => void): void {
+  callback(element)
+  for (const child of element.children) visit(child, callback)
 }
 
-function endless(configuration: Element): Unsound | undefined {
+function unboundedReference(configuration: Element): Defect | undefined {
   const references: Element[] = []
   visit(configuration, one => one.attributes['id-ref'] !== undefined && references.push(one))
   if (references.length === 0) return undefined
@@ -57,21 +57,21 @@ function endless(configuration: Element): Unsound | undefined {
     configuration,
     one => one.attributes.id === undefined || byId.has(one.attributes.id) || byId.set(one.attributes.id, one),
   )
-  let left = most.referred
-  const ends = (one: Element, depth: number): boolean => {
+  let left = limits.referred
+  const terminates = (one: Element, depth: number): boolean => {
     const target = byId.get(one.attributes['id-ref'])
-    return left-- > 0 && depth < most.depth && (target ? [target] : one.children).every(inner => ends(inner, depth + 1))
+    return left-- > 0 && depth < limits.depth && (target ? [target] : one.children).every(inner => terminates(inner, depth + 1))
   }
-  const at = references.find(one => !ends(one, 0))
+  const at = references.find(one => !terminates(one, 0))
   const what =
     left > 0
-      ? `this id-ref is circular, or more than ${most.depth} elements deep`
-      : `references expand to more than ${most.referred} elements`
+      ? `this id-ref is circular, or more than ${limits.depth} elements deep`
+      : `references expand to more than ${limits.referred} elements`
   return at && { at, code: 'CB003', what }
 }
 
 /** A constraint between sets, tags or templates expands to one constraint for each pair of their members. */
-function tooManyPairs(configuration: Element): Unsound | undefined {
+function tooManyPairs(configuration: Element): Defect | undefined {
   const sizes = new Map<string | undefined, number>()
   const sizeOf = (id: string | undefined) => sizes.get(id) ?? 1
   const total = ({ children }: Element) => children.reduce((sum, one) => sum + sizeOf(one.attributes.id), 0)
@@ -92,8 +92,8 @@ function tooManyPairs(configuration: Element): Unsound | undefined {
       pairs += size * (1 + before + (eachWithEach ? size / 2 : 0))
       before = size
     }
-    if (pairs > most.pairs)
-      return { at, code: 'CB003', what: `sets and tags expand to more than ${most.pairs} constraints` }
+    if (pairs > limits.pairs)
+      return { at, code: 'CB003', what: `sets and tags expand to more than ${limits.pairs} constraints` }
   }
   return undefined
 }

@@ -103,17 +103,17 @@ function withOptions(op: Element, changed: Changed): Element {
 /** Moves `requires` from a start or promote operation to the resource, and drops it from other operations. */
 function withRequires(resource: Element, changed: Changed): Element {
   const sets: Element[] = []
-  const isIt = (pair: Element) => pair.attributes.name === 'requires'
+  const isRequires = (pair: Element) => pair.attributes.name === 'requires'
   const plain = (op: Element): Element => {
     const { requires, ...attributes } = op.attributes
-    const value = requires ?? op.children.flatMap(set => set.children).find(isIt)?.attributes.value
+    const value = requires ?? op.children.flatMap(set => set.children).find(isRequires)?.attributes.value
     if (value === undefined) return op
     const counts = attributes.name === 'start' || attributes.name === 'promote'
     changed(op, `requires of ${attributes.name} is ${counts ? 'read as a meta-attribute of the resource' : 'dropped'}`)
     const id = `${attributes.id}-requires`
     const pair = { ...op, name: 'nvpair', attributes: { id, name: 'requires', value }, children: [] }
     if (counts) sets.push({ ...op, name: 'meta_attributes', attributes: { id: `${id}-set` }, children: [pair] })
-    return { ...op, attributes, children: op.children.map(set => without(set, isIt)) }
+    return { ...op, attributes, children: op.children.map(set => without(set, isRequires)) }
   }
   const children = resource.children.map(child =>
     child.name === 'operations' ? { ...child, children: child.children.map(plain) } : child,

@@ -2,7 +2,7 @@ import { SaxesParser } from 'saxes'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Element } from './element.ts'
 
-import { PlainHistories, places } from './plain-histories.ts'
+import { PlainHistories, positionsIn } from './plain-histories.ts'
 
 export type { Element }
 
@@ -10,11 +10,11 @@ export type { Element }
 export const limits = { characters: 256 * 1024 * 1024, depth: 64, attributes: 256, elements: 1_500_000 }
 
 /** Limits on the input of the XML parser, which needs up to 40 bytes per character: between two tags, and in total. */
-const mostParsed = { stretch: 2 * 1024 * 1024, attributes: 8_000_000, besideHistories: 1_500_000 }
-const piece = 65_536
+const parserLimits = { stretch: 2 * 1024 * 1024, attributes: 8_000_000, besideHistories: 1_500_000 }
+const chunkLength = 65_536
 
 /** For a text shorter than this, the parser is faster than compiling the patterns for histories. */
-const worthSkimming = 1_000_000
+const minSkimLength = 1_000_000
 
 /** Histories that are known to be well-formed, and are converted to elements on first access. */
 const unread = new WeakMap<Element, { readonly text: string; readonly read: () => Iterable<Element> }>()
@@ -29,13 +29,13 @@ class Refusal extends Error {
 }
 
 /** Reads well-formed XML without a document type. Never throws; `root` is absent when there is an error. */
-export function readXml(text: string, file: string, skim = text.length >= worthSkimming): ReadXml {
+export function readXml(text: string, file: string, skim = text.length >= minSkimLength): ReadXml {
   return readWith(new Reader(text), file, skim)
 }
 
 /** Like `readXml`, but keeps comments and text (see `verbatim.ts`). Comments outside the root are moved into it. */
 export function readVerbatim(text: string, file: string): ReadXml {
-  return readWith(new Reader(text, true), file, text.length >= worthSkimming)
+  return readWith(new Reader(text, true), file, text.length >= minSkimLength)
 }
 
 interface ReadXml {
@@ -117,13 +117,13 @@ class Reader {
   #parseUpTo(end: number): void {
     const parsed = this.#parsed
     while (this.#at < end) {
-      const part = this.#text.slice(this.#at, Math.min(end, this.#at + piece))
+      const part = this.#text.slice(this.#at, Math.min(end, this.#at + chunkLength))
       this.#at += part.length
       parsed.stretch += part.length
       this.#parser.write(part)
-      if (parsed.stretch > mostParsed.stretch)
-        throw new Refusal('CB003', `a tag, comment or text is longer than ${mostParsed.stretch} characters`)
-      if (parsed.attributes > mostParsed.attributes || parsed.besideHistories > mostParsed.besideHistories)
+      if (parsed.stretch > parserLimits.stretch)
+        throw new Refusal('CB003', `a tag, comment or text is longer than ${parserLimits.stretch} characters`)
+      if (parsed.attributes > parserLimits.attributes || parsed.besideHistories > parserLimits.besideHistories)
         throw new Refusal('CB003', 'the file exceeds the limit on elements and attributes')
     }
   }
@@ -134,7 +134,7 @@ class Reader {
     if (end === from) return
     const start = { line: this.#parser.line, column: this.#parser.column + 1 }
     defer(this.#open.at(-1) as Element, this.#text.slice(from, end), () => this.#histories.read(from, end, start))
-    const { line, column } = places(this.#text, from, end, start)(end)
+    const { line, column } = positionsIn(this.#text, from, end, start)(end)
     Object.assign(this.#parser, { line, column: column - 1 })
     this.#skimmed += end - from
     this.#at = end

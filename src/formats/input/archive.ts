@@ -4,9 +4,9 @@ import path from 'node:path'
 import { Readable, type Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
-import { decompressed, type Pieces, unpackerOf } from './decompressed.ts'
-import { headOf, plainHeadOf, statsOf, streamOf } from './files.ts'
-import { held } from './held.ts'
+import { decompressed, decompressorOf, type Pieces } from './decompressed.ts'
+import { decompressedHeadOf, headOf, statsOf, streamOf } from './files.ts'
+import { archiveMembers } from './held.ts'
 import { costOf, RatioLimit, ratioAllowance } from './ratio.ts'
 import { supportKind } from './support.ts'
 
@@ -42,7 +42,7 @@ export interface Contents {
   readonly spare: readonly string[] | undefined
 }
 
-export interface Keeping {
+export interface WalkOptions {
   /** Filters the content of a wanted member before it is stored. */
   readonly reduce?: (plain: Pieces) => Pieces
   /** Reads a compressed file that is given directly, whatever its name. */
@@ -53,18 +53,18 @@ export interface Keeping {
 
 const tarName = /\.(?:tar(?:\.(?:gz|bz2|xz|zstd?|lz4))?|tgz|tbz2?|txz|tzst)$/i
 const logName = /(?:\.log|messages|syslog|journal)[\d.-]*\.bz2$/i
-const deepestFolder = 64
-const longestLinkChain = 40
+const maxFolderDepth = 64
+const maxLinkChain = 40
 /** tar-stream keeps long names and extended headers in memory, however large they claim to be. */
-const mostBetweenEntries = 8 * 2 ** 20
+const maxHeaderBytes = 8 * 2 ** 20
 
 /** Whether a file is a tarball, or one log that needs an external decompressor. Saved CIBs use bzip2 too, so there the name decides. */
 export function isArchive(file: string): boolean {
   if (!statsOf(file)?.isFile()) return false
-  const program = unpackerOf(headOf(file, 6))?.[0]
+  const program = decompressorOf(headOf(file, 6))?.[0]
   if (program !== undefined)
     return program !== 'bzip2' || tarName.test(file) || supportKind(file) === 'log' || logName.test(file)
-  return isTar(plainHeadOf(file, 4_096))
+  return isTar(decompressedHeadOf(file, 4_096))
 }
 
 function isTar(head: Uint8Array): boolean {
@@ -73,7 +73,7 @@ function isTar(head: Uint8Array): boolean {
 
 /** Whether a file needs an external decompressor and is not a tarball. */
 async function isPackedAlone(file: string): Promise<boolean> {
-  if (tarName.test(file) || !unpackerOf(headOf(file, 6))) return false
+  if (tarName.test(file) || !decompressorOf(headOf(file, 6))) return false
   let head = Buffer.alloc(0)
   for await (const piece of decompressed(streamOf(file), new RatioLimit(ratioAllowance))) {
     head = Buffer.concat([head, piece])
@@ -94,9 +94,9 @@ export async function contentsOf(
   given: readonly string[],
   wanted: (name: string) => boolean,
   limits: Limits = archiveLimits,
-  keeping: Keeping = {},
+  options: WalkOptions = {},
 ): Promise<Contents> {
-  const walk = new Walk(wanted, limits, keeping)
+  const walk = new Walk(wanted, limits, options)
   for (const one of given) await walk.attempt(one, () => walk.given(one))
   walk.reportLinks()
   return { files: [...walk.files].sort(), gaps: walk.gaps, spare: walk.spare && [...walk.spare].sort() }
@@ -141,7 +141,7 @@ class Walk {
   spare: Set<string> | undefined = new Set()
   readonly #wanted: (name: string) => boolean
   readonly #limits: Limits
-  readonly #keeping: Keeping
+  readonly #options: WalkOptions
   readonly #used = { entries: 0, unpacked: 0, held: 0, spare: 0 }
   /** The folders, tarballs and wanted files that were found: by label in an archive, and otherwise by real path. */
   readonly #found = new Set<string>()
@@ -151,8 +151,8 @@ class Walk {
   readonly #costs = new Map<string, number>()
   readonly #ratio: RatioLimit
 
-  constructor(wanted: (name: string) => boolean, limits: Limits, keeping: Keeping) {
-    this.#keeping = keeping
+  constructor(wanted: (name: string) => boolean, limits: Limits, options: WalkOptions) {
+    this.#options = options
     this.#wanted = wanted
     this.#limits = limits
     this.#ratio = new RatioLimit(limits.allowance)
@@ -170,7 +170,7 @@ class Walk {
   reportLinks(): void {
     for (const [link, first] of this.#links) {
       let target = first
-      for (let i = 0; i < longestLinkChain && target !== undefined && !this.#found.has(target); i++)
+      for (let i = 0; i < maxLinkChain && target !== undefined && !this.#found.has(target); i++)
         target = this.#links.get(target)
       if (target === undefined || !this.#found.has(target))
         this.#report(`${link} was not read: it is a link, and its target is not among the files that were read`)
@@ -193,11 +193,11 @@ class Walk {
   async given(file: string): Promise<void> {
     if (isFolder(file)) await this.folder(file, '', 0)
     else if (!(await isPackedAlone(file))) await this.tar(file, this.#open(file), 1)
-    else if (this.#keeping.anyName || this.#wanted(path.basename(file))) await this.#hold(file, this.#open(file))
+    else if (this.#options.anyName || this.#wanted(path.basename(file))) await this.#hold(file, this.#open(file))
   }
 
   async folder(root: string, within: string, depth: number): Promise<void> {
-    if (depth > deepestFolder) throw new Error(`folders are nested more than ${deepestFolder} deep`)
+    if (depth > maxFolderDepth) throw new Error(`folders are nested more than ${maxFolderDepth} deep`)
     this.#found.add(realpathSync.native(path.join(root, within)))
     for (const entry of readdirSync(path.join(root, within), { withFileTypes: true })) {
       this.#spend('entries', 1)
@@ -217,7 +217,7 @@ class Walk {
     if (tarName.test(name)) await this.tar(file, this.#open(file), 1)
     else if (this.#spares(name, 0)) this.spare?.add(file)
     else if (!this.#wanted(name) || statSync(file).size === 0) return
-    else if (unpackerOf(headOf(file, 6))) await this.#hold(file, this.#open(file))
+    else if (decompressorOf(headOf(file, 6))) await this.#hold(file, this.#open(file))
     else this.files.add(file)
   }
 
@@ -229,7 +229,7 @@ class Walk {
   async tar(archive: string, pieces: Pieces, depth: number): Promise<void> {
     if (depth > this.#limits.nesting) throw new Error(`archives are nested more than ${this.#limits.nesting} deep`)
     const extract = (createRequire(import.meta.url)('tar-stream') as { extract: () => Extract }).extract()
-    let allowed = mostBetweenEntries
+    let allowed = maxHeaderBytes
     const counted = this.#counted(pieces, bytes => {
       allowed -= bytes
       if (allowed < 0) throw new Error('a header is too large')
@@ -240,14 +240,14 @@ class Walk {
       for await (const entry of extract) {
         this.#spend('entries', 1)
         const { type, size, pax } = entry.header
-        allowed = size + mostBetweenEntries
+        allowed = size + maxHeaderBytes
         const name = pax?.['GNU.sparse.name'] ?? entry.header.name
         const label = labelOf(archive, name)
         if (type !== 'directory' && this.#needs(name)) this.#account(archive, name, entry.header)
         if (!isRegular(entry.header) || size === 0) entry.resume()
         else if (tarName.test(name)) await this.#member(label, entry, all => this.tar(label, all, depth + 1))
         else if (this.#wanted(name)) await this.#member(label, entry, all => this.#hold(label, all))
-        else if (this.#spares(name, size)) await this.#member(label, entry, all => this.#holdAsItIs(label, all))
+        else if (this.#spares(name, size)) await this.#member(label, entry, all => this.#holdUnchanged(label, all))
         else entry.resume()
       }
     } finally {
@@ -268,12 +268,12 @@ class Walk {
 
   /** The content of a hard link is stored once, under the name that comes first in the archive. */
   #hardLink(label: string, target: string): void {
-    const [content, cost] = [held.get(target), this.#costs.get(target)]
+    const [content, cost] = [archiveMembers.get(target), this.#costs.get(target)]
     if (content && cost !== undefined) {
       this.#ratio.charge(cost)
       this.#spend('unpacked', cost)
       this.#costs.set(label, cost)
-      held.set(label, content)
+      archiveMembers.set(label, content)
       this.files.add(label)
       this.#found.add(label)
     } else this.#links.set(label, target)
@@ -296,19 +296,19 @@ class Walk {
 
   /** Reserves memory for a spare file. At the limit all spare files are dropped, since an incomplete set is useless. */
   #spares(name: string, size: number): boolean {
-    if (!this.spare || !this.#keeping.spare?.(name)) return false
+    if (!this.spare || !this.#options.spare?.(name)) return false
     this.#used.spare += size + name.length + 500
     if (this.#used.spare <= this.#limits.spare) return true
-    for (const one of this.spare) held.delete(one)
+    for (const one of this.spare) archiveMembers.delete(one)
     this.spare = undefined
     return false
   }
 
-  async #holdAsItIs(name: string, pieces: Pieces): Promise<void> {
+  async #holdUnchanged(name: string, pieces: Pieces): Promise<void> {
     const all: Uint8Array[] = []
     for await (const piece of pieces) all.push(piece)
     // Copy it, since a small buffer is a view that would keep its whole pool in memory.
-    held.set(name, [new Uint8Array(Buffer.concat(all))])
+    archiveMembers.set(name, [new Uint8Array(Buffer.concat(all))])
     this.spare?.add(name)
   }
 
@@ -330,7 +330,7 @@ class Walk {
       }
     }
     await pipeline(
-      this.#keeping.reduce?.(upToFailure()) ?? upToFailure(),
+      this.#options.reduce?.(upToFailure()) ?? upToFailure(),
       createGzip({ level: 1 }),
       async (packed: Pieces) => {
         for await (const piece of packed) {
@@ -346,18 +346,18 @@ class Walk {
     )
     const emptyGzip = 20
     if (kept.reduce((sum, one) => sum + one.length, 0) > emptyGzip) {
-      held.set(name, kept)
+      archiveMembers.set(name, kept)
       this.files.add(name)
       this.#costs.set(name, cost)
     }
     if (failure) throw failure
   }
 
-  async *#counted(pieces: Pieces, hear?: (bytes: number) => void): AsyncGenerator<Uint8Array> {
+  async *#counted(pieces: Pieces, onBytes?: (bytes: number) => void): AsyncGenerator<Uint8Array> {
     this.#spend('held', 0)
     for await (const piece of decompressed(pieces, this.#ratio)) {
       this.#spend('unpacked', piece.length)
-      hear?.(piece.length)
+      onBytes?.(piece.length)
       yield piece
     }
   }

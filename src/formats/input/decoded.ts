@@ -4,7 +4,7 @@ import { withoutEscapes } from '../ansi.ts'
 type Encoding = 'utf-16le' | 'utf-16be' | 'bytes'
 
 /** The lines of a larger chunk would live long enough to reach the garbage collector's old generation. */
-const mostAtOnce = 2 ** 15
+const maxChunkBytes = 2 ** 15
 
 /**
  * Normalises a text to bytes with a line feed after each line. PowerShell and Notepad save UTF-16, and old editors end lines with a
@@ -13,16 +13,16 @@ const mostAtOnce = 2 ** 15
 export async function* decoded(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let encoding: Encoding | undefined
   let decoder: InstanceType<typeof TextDecoder> | undefined
-  let returns: boolean | undefined
+  let endsWithCr: boolean | undefined
   for await (const piece of pieces) {
     if (piece.length === 0) continue
     encoding ??= encodingOf(piece)
     if (encoding !== 'bytes') decoder ??= new TextDecoder(encoding)
     const plain = decoder ? Buffer.from(decoder.decode(piece, { stream: true })) : piece
     // The first chunk with a line end determines the convention.
-    if (returns === undefined && (plain.includes(13) || plain.includes(10))) returns = !plain.includes(10)
-    const bytes = returns ? plain.map(byte => (byte === 13 ? 10 : byte)) : plain
-    for (let at = 0; at < bytes.length; at += mostAtOnce) yield bytes.subarray(at, at + mostAtOnce)
+    if (endsWithCr === undefined && (plain.includes(13) || plain.includes(10))) endsWithCr = !plain.includes(10)
+    const bytes = endsWithCr ? plain.map(byte => (byte === 13 ? 10 : byte)) : plain
+    for (let at = 0; at < bytes.length; at += maxChunkBytes) yield bytes.subarray(at, at + maxChunkBytes)
   }
 }
 

@@ -11,7 +11,7 @@ export type Pieces = AsyncIterable<Uint8Array>
 export const pieceBytes: number = 2 ** 18
 
 /** Returns the command that decompresses data with this magic number. Our libraries for these formats neither stream nor take a limit. */
-export function unpackerOf(head: Uint8Array): readonly [string, ...string[]] | undefined {
+export function decompressorOf(head: Uint8Array): readonly [string, ...string[]] | undefined {
   const magic = Buffer.from(head.subarray(0, 6)).toString('hex')
   if (magic === 'fd377a585a00') return ['xz', '-dc', '--memlimit-decompress=128MiB']
   if (magic.startsWith('28b52ffd') || isSkippable(head)) return ['zstd', '-dc']
@@ -44,7 +44,7 @@ async function firstBytes(rest: AsyncIterator<Uint8Array>): Promise<Buffer> {
       skipped = true
     } else break
   }
-  if (skipped && !unpackerOf(head)) throw new Error('no compressed data follows its skippable frame')
+  if (skipped && !decompressorOf(head)) throw new Error('no compressed data follows its skippable frame')
   return head
 }
 
@@ -59,7 +59,7 @@ export async function* decompressed(pieces: Pieces, limit: RatioLimit): AsyncGen
     yield head
     yield* { [Symbol.asyncIterator]: () => rest }
   }
-  const unpacker = unpackerOf(head)
+  const unpacker = decompressorOf(head)
   if (unpacker) yield* limit.charging(through(unpacker, all()))
   else if (isGzip(head)) {
     const gunzip = createGunzip({ chunkSize: pieceBytes })

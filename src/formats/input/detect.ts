@@ -7,7 +7,7 @@ import { isBzip2 } from '../packed.ts'
 import { captureHead, isCapture } from '../pcap.ts'
 import { isDaemonLine } from '../program-line.ts'
 import { encodingOf, outputIn, textIn } from './decoded.ts'
-import { headOf, isPipe, plainHeadOf, statsOf } from './files.ts'
+import { decompressedHeadOf, headOf, isPipe, statsOf } from './files.ts'
 import { plainLine } from './plain-line.ts'
 
 // Detects the kind of an input file. `files` reads files, `archive` walks tarballs and folders, and `decompressed` and `decoded` produce
@@ -40,7 +40,7 @@ export function targetKind(target: string): TargetKind {
 /** Classifies a file given to `muster conform` or `muster show`. */
 export function recordingKind(file: string): RecordingKind {
   if (isCapture(headOf(file, captureHead))) return 'capture'
-  return isLog(plainHeadOf(file, inspected.log)) ? 'log' : 'trace'
+  return isLog(decompressedHeadOf(file, inspected.log)) ? 'log' : 'trace'
 }
 
 /** Describes a file that cannot be a corosync.conf or booth.conf. The result completes "FILE is …". */
@@ -95,7 +95,7 @@ export function hasLogLines(file: string): boolean {
 /** Describes a file that only `muster conform` takes. The result completes "FILE is …". */
 export function forConform(file: string): string | undefined {
   if (isPipe(file) || isCib(file)) return undefined
-  const head = plainHeadOf(file, inspected.log)
+  const head = decompressedHeadOf(file, inspected.log)
   if (isCapture(head)) return 'a packet capture'
   const text = outputIn(head)
   if (/^\{"muster":/.test(text)) return 'a trace'
@@ -165,7 +165,7 @@ export function isRecordedTrace(file: string): boolean {
 function isCib(file: string): boolean {
   if (file === '-') return true
   if (isPipe(file) || isBlank(file)) return false
-  const head = plainHeadOf(file, inspected.cib)
+  const head = decompressedHeadOf(file, inspected.cib)
   const text = outputIn(head)
   if (isBzip2(head) || (head.length > 0 && /\.(?:crm|pcs)$/i.test(file))) return true
   if (/^\s*<(?:\?xml[^>]*>\s*<)?!DOCTYPE cib/.test(text)) return true

@@ -17,21 +17,21 @@ import { pipeline } from 'node:stream/promises'
 import { constants, createGunzip, gunzipSync } from 'node:zlib'
 import { isGzip, unpacked } from '../packed.ts'
 import { pieceBytes } from './decompressed.ts'
-import { held } from './held.ts'
+import { archiveMembers } from './held.ts'
 import { RatioLimit, ratioAllowance } from './ratio.ts'
 
-/** A whole file or pipe, or standard input for `-`. Throws where it cannot be read, or has more than `most` bytes. */
-export function bytesOf(file: string, most: number): Uint8Array {
-  const member = held.get(file)
-  if (member) return unpacked(Buffer.concat(member), most)
+/** A whole file or pipe, or standard input for `-`. Throws where it cannot be read, or has more than `maxBytes` bytes. */
+export function bytesOf(file: string, maxBytes: number): Uint8Array {
+  const member = archiveMembers.get(file)
+  if (member) return unpacked(Buffer.concat(member), maxBytes)
   const open = file === '-' ? 0 : openSync(file, 'r')
   try {
     const stats = fstatSync(open)
-    const tooLarge = new Error(`it is larger than ${most / 2 ** 20} MiB`)
-    if (stats.size > most) throw tooLarge
+    const tooLarge = new Error(`it is larger than ${maxBytes / 2 ** 20} MiB`)
+    if (stats.size > maxBytes) throw tooLarge
     // The operating system commits only the pages that are written.
-    const bytes = Buffer.allocUnsafe((stats.isFile() && stats.size > 0 ? stats.size : most) + 1)
-    for (let size = 0; size <= most; ) {
+    const bytes = Buffer.allocUnsafe((stats.isFile() && stats.size > 0 ? stats.size : maxBytes) + 1)
+    for (let size = 0; size <= maxBytes; ) {
       const read = readSync(open, bytes, size, bytes.length - size, null)
       if (read === 0) return bytes.subarray(0, size)
       size += read
@@ -44,7 +44,7 @@ export function bytesOf(file: string, most: number): Uint8Array {
 
 /** Returns the first bytes of a file, or none if it cannot be read. */
 export function headOf(file: string, bytes: number): Uint8Array {
-  const member = held.get(file)
+  const member = archiveMembers.get(file)
   if (member) return memberHead(member, bytes)
   const head = new Uint8Array(bytes)
   let open: number | undefined
@@ -69,7 +69,7 @@ function memberHead(member: readonly Uint8Array[], bytes: number): Uint8Array {
 }
 
 /** Like `headOf`, but decompresses a gzipped file. */
-export function plainHeadOf(file: string, bytes: number): Uint8Array {
+export function decompressedHeadOf(file: string, bytes: number): Uint8Array {
   const head = headOf(file, bytes)
   if (!isGzip(head)) return head
   try {
@@ -86,7 +86,7 @@ export function streamOf(file: string): Readable {
 
 /** Streams a file, and decompresses gzip. Throws at the limit of the compression ratio, which archive members have already passed. */
 export function piecesOf(file: string): AsyncIterable<Uint8Array> {
-  const member = held.get(file)
+  const member = archiveMembers.get(file)
   const stream: Readable = member ? Readable.from(member) : streamOf(file)
   if (!isGzip(member?.[0] ?? headOf(file, 2))) return stream
   const unpack = createGunzip({ chunkSize: pieceBytes })
@@ -108,19 +108,19 @@ export async function withFiles<T>(
   const names = new Map<string, string>()
   let folder: string | undefined
   try {
-    const kept: string[] = []
+    const paths: string[] = []
     for (const file of files) {
       if (file !== '-' && !isPipe(file)) {
-        kept.push(file)
+        paths.push(file)
         continue
       }
       folder ??= mkdtempSync(path.join(tmpdir(), 'muster-'))
       const copy = path.join(folder, `input-${names.size + 1}`)
       await pipeline(file === '-' ? process.stdin : createReadStream(file), createWriteStream(copy))
       names.set(copy, file)
-      kept.push(copy)
+      paths.push(copy)
     }
-    return await work(kept, file => names.get(file) ?? file)
+    return await work(paths, file => names.get(file) ?? file)
   } finally {
     if (folder !== undefined) rmSync(folder, { recursive: true })
   }

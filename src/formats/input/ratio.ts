@@ -4,12 +4,12 @@ import { maxCompressionRatio } from '../packed.ts'
 export const ratioAllowance: number = 256 * 2 ** 20
 
 /** A shorter line takes about as long to read as one of this length. */
-const leastLineBytes = 64
+const minLineBytes = 64
 
 /** The cost of reading some data, in bytes: its length, or more if its lines are very short. */
 export function costOf(piece: Uint8Array): number {
   const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.byteLength)
-  return Math.max(bytes.length, leastLineBytes * Math.max(countOf(10, bytes), countOf(13, bytes)))
+  return Math.max(bytes.length, minLineBytes * Math.max(countOf(10, bytes), countOf(13, bytes)))
 }
 
 function countOf(byte: number, bytes: Buffer): number {

@@ -9,13 +9,13 @@ export interface Series {
 
 /** A cluster report has the same lines in several logs, so only the first of these kinds that it contains is read. */
 const logNames = [/^pacemaker\.log/, /^(?:ha-log\.txt|cluster-log\.txt|journal\.log|messages|syslog)/, /^corosync\.log/]
-const deepest = 6
+const maxDepth = 6
 
 /** Returns undefined if neither the arguments nor the folders among them contain a pe-input file. */
 export function seriesIn(given: readonly string[]): Series | undefined {
   const folders = given.filter(one => statSync(one, { throwIfNoEntry: false })?.isDirectory())
   const files = given.filter(one => !folders.includes(one))
-  const found = folders.flatMap(one => filesIn(one, deepest)).sort()
+  const found = folders.flatMap(one => filesIn(one, maxDepth)).sort()
   const inputs = [...new Set([...files, ...found])].filter(isSavedInput)
   const named = files.filter(one => !path.basename(one).startsWith('pe-'))
   const logs = [named, ...logNames.map(name => found.filter(one => name.test(path.basename(one))))].find(

@@ -8,7 +8,7 @@ export interface SchemaError {
   readonly message: string
 }
 
-const mostErrors = 10
+const maxErrors = 10
 
 /**
  * The first violations of Pacemaker's schema. Those that `previous` has too are left out, so that a stored CIB with mistakes can
@@ -22,7 +22,7 @@ export function schemaErrors(root: Element, previous?: Element): readonly Schema
     const left = tolerated.get(violation.key) ?? 0
     if (left > 0) tolerated.set(violation.key, left - 1)
     else errors.push(explained(violation))
-    return errors.length < mostErrors
+    return errors.length < maxErrors
   })
   return errors.length === 0 && previous ? lostSections(root, previous) : errors
 }

@@ -23,7 +23,7 @@ interface Reference {
   readonly attribute: string
 }
 
-const longestQuoted = 80
+const maxQuotedLength = 80
 
 /** Reports the violations of a CIB in the order of its text, and then the references to missing ids. Takes linear time. */
 export function findViolations(root: Element, report: Report): void {
@@ -84,7 +84,7 @@ export function findViolations(root: Element, report: Report): void {
   function visit(at: Element, owner: Element, shape: Shape): void {
     if (shape.opaque) return
     checkAttributes(at, owner, shape)
-    for (const forms of shape.choices) for (const what of misfits(at, forms)) add(at, owner, what)
+    for (const forms of shape.choices) for (const what of mismatches(at, forms)) add(at, owner, what)
     const further = shape.check?.(at)
     if (further !== undefined) add(at, owner, further)
     checkChildren(at, at.attributes.id === undefined ? owner : at, shape)
@@ -103,7 +103,7 @@ export function findViolations(root: Element, report: Report): void {
 const none: readonly string[] = []
 
 /** Explains why the element matches none of the forms, relative to the form that it matches best. */
-function misfits(element: Element, forms: readonly Form[]): readonly string[] {
+function mismatches(element: Element, forms: readonly Form[]): readonly string[] {
   const has = (name: string): boolean =>
     name.startsWith('<')
       ? element.children.some(child => child.name === name.slice(1, -1))
@@ -140,5 +140,5 @@ function quoted(value: string): string {
 }
 
 function clipped(text: string): string {
-  return text.length > longestQuoted ? `${text.slice(0, longestQuoted)}…` : text
+  return text.length > maxQuotedLength ? `${text.slice(0, maxQuotedLength)}…` : text
 }
