@@ -58,7 +58,7 @@ export const node: Verb = daemon(
   .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
   .option('--replication <file>', 'for a booth.conf: what this site replicates and accepts, and its own values')
   .action(async options => {
-    const { loadFrugally } = await import('../node/engine.ts')
+    const { loadFrugally } = await import('../node/v8-tuning.ts')
     return setExitCode((await loadFrugally(() => import('../node/node.ts'))).run(options))
   })
 

@@ -9,10 +9,10 @@ import { ink } from '../../search/explore-models.ts'
 import { loadSpecs, shippedFolder } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
 import { commandName } from '../../specs/project.ts'
+import { demonstrate } from './demonstration.ts'
+import type { Deployment } from './deployment.ts'
 import { exploreTourModels } from './models.ts'
 import { exitCodeOf, type Part } from './part.ts'
-import type { Deployment } from './stage.ts'
-import { demonstrate } from './story.ts'
 
 /**
  * `muster tour`, which `npm start` runs: explores some shipped models, runs real clusters through faults, checks their traces, and prints

@@ -16,8 +16,8 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { constants, createGunzip, gunzipSync } from 'node:zlib'
 import { isGzip, unpacked } from '../packed.ts'
+import { archiveMembers } from './archive-members.ts'
 import { pieceBytes } from './decompressed.ts'
-import { archiveMembers } from './held.ts'
 import { RatioLimit, ratioAllowance } from './ratio.ts'
 
 /** A whole file or pipe, or standard input for `-`. Throws where it cannot be read, or has more than `maxBytes` bytes. */

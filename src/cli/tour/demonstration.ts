@@ -3,7 +3,7 @@ import { answerOf, type NodeProcess, Timeout } from '../../launch/processes.ts'
 import type { Status } from '../../runtime/control/narrate.ts'
 import { sleep } from '../../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
-import { type Deployment, prepareDeployment } from './stage.ts'
+import { type Deployment, prepareDeployment } from './deployment.ts'
 
 /** The result of the failover demonstration. `wrong` lists its failures. */
 export interface DemoResult {
