@@ -39,7 +39,7 @@ export async function benchLogs(line: (what: string, value: string) => void): Pr
   }
 }
 
-export async function writeReport(folder: string, bytes: number): Promise<void> {
+async function writeReport(folder: string, bytes: number): Promise<void> {
   for (const host of ['op1', 'op2', 'op3']) {
     mkdirSync(path.join(folder, host), { recursive: true })
     const write = (name: string, mix: Mix, end: string) =>

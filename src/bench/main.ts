@@ -28,7 +28,7 @@ import { benchTools } from './tools.ts'
 
 /** The benchmarks of `npm run bench -- NAME…`. Only figures from one run on one machine are comparable. */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
-  ...{ language, explorer, reducers, codec, captures },
+  language, explorer: () => benchExplorer(text => void process.stdout.write(`${text}\n`)), reducers, codec, captures,
   'cluster-simulation': () => benchClusterSimulation(line),
   delivery: () => benchDelivery(line),
   examples: async () => benchExamples(text => void process.stdout.write(`${text}\n`)),
@@ -67,10 +67,6 @@ async function language(): Promise<void> {
     `parse of the ${evs.split('\n').length} lines of spec/evs.mu, warm`,
     `${(median(one.slice(3)) * 1000).toFixed(0)} ms`,
   )
-}
-
-async function explorer(): Promise<void> {
-  await benchExplorer(text => void process.stdout.write(`${text}\n`))
 }
 
 /** Measures votequorum's steps per second, generated and interpreted, on a view of three nodes and a NodeInfo from each. */

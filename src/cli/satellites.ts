@@ -5,7 +5,7 @@ import { Refusal } from '../runtime/control/control.ts'
 import type { SatellitesReport } from '../runtime/satellites/report.ts'
 import { type Ask, type NodeRequest, nodeAt } from './shared/live.ts'
 
-export interface SatellitesOptions {
+interface SatellitesOptions {
   readonly state: string
   /** Seconds to wait for the satellites that move. */
   readonly timeout?: number

@@ -17,7 +17,7 @@ import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
 
-export interface ShowOptions {
+interface ShowOptions {
   readonly report: readonly string[]
 }
 

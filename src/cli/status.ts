@@ -3,7 +3,7 @@ import { ask, controlPath } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/narrate.ts'
 import type { MemberStatus } from '../runtime/tickets/member.ts'
 
-export interface StatusOptions {
+interface StatusOptions {
   readonly state: string
   readonly json?: boolean
 }

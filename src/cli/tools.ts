@@ -13,7 +13,7 @@ import {
 } from '../runtime/pacemaker-tools/installation.ts'
 import { refuse } from './shared/refuse.ts'
 
-export interface ToolsOptions {
+interface ToolsOptions {
   readonly install?: boolean
   readonly remove?: boolean
   readonly folder: string

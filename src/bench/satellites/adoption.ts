@@ -4,7 +4,7 @@ import type { Crowd } from '../../../conformance/suites/satellites/crowd.ts'
 import { gap, type Listener, listen, until } from '../../../conformance/suites/satellites/listener.ts'
 import { type Line, type Rig, seconds, withRig } from './rig.ts'
 
-export interface AdoptionOptions {
+interface AdoptionOptions {
   readonly count: number
   /** The prefix of each output line. */
   readonly label: string

@@ -251,7 +251,7 @@ async function explorerOf(
 }
 
 /** A model without an expected verdict is expected to hold. */
-export function withDefaultExpectation(model: TModel, result: ModelResult): ModelResult {
+function withDefaultExpectation(model: TModel, result: ModelResult): ModelResult {
   if (model.expect.verdict !== undefined || result.report.verdict === 'holds') return result
   const unmet = `it has no \`expect\`, so it should hold; found ${result.report.verdict}`
   return { ...result, unmet: [...result.unmet, unmet] }

@@ -16,7 +16,7 @@ import { exitCodes, misuse } from '../shared/verdict-code.ts'
 import { type CheckCibOptions, checkOpened, refusalOf } from './cib.ts'
 import { type CheckConfOptions, checkConfs } from './conf.ts'
 
-export interface ClusterFiles {
+interface ClusterFiles {
   readonly cibs: readonly string[]
   readonly confs: readonly string[]
   readonly sbd: readonly string[]

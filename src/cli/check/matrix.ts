@@ -13,7 +13,7 @@ import { parseReportRequest, writeOutput } from '../../search/reports.ts'
 import { packageRoot } from '../../specs/load.ts'
 import { refuse } from '../shared/refuse.ts'
 
-export interface CheckMatrixOptions extends CheckLimits {
+interface CheckMatrixOptions extends CheckLimits {
   readonly json?: boolean
   readonly faults?: number
   readonly abandoned?: number

@@ -80,7 +80,7 @@ export function exitCode(result: ClusterResult & { readonly kind: 'ran' }): numb
 }
 
 /** Runs all nodes of a corosync.conf on this machine, injects faults, and checks the recorded traces against the specs. */
-export async function runCluster(options: ClusterOptions, progress: (line: string) => void): Promise<ClusterResult> {
+async function runCluster(options: ClusterOptions, progress: (line: string) => void): Promise<ClusterResult> {
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
   const findings = renderDiagnostics([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text)
   if (!conf) return { kind: 'refused', diagnostics, why: findings }
@@ -100,7 +100,7 @@ export async function runCluster(options: ClusterOptions, progress: (line: strin
   progress(`reproduce: ${repeat}`)
   const cli = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const ran = await runProcesses({
-    ...{ conf, acts: planned.acts, seed, folder: directory, cli, progress },
+    conf, acts: planned.acts, seed, folder: directory, cli, progress,
     ...(options.views !== undefined && withViews(options.views, progress)),
     ...(options.cib !== undefined && { cib: options.cib }),
     ...(options.startLimit !== undefined && { startLimit: options.startLimit }),

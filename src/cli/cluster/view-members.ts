@@ -6,7 +6,7 @@ export interface ViewMembers {
   readonly close: () => Promise<void>
 }
 
-export interface MembersOptions {
+interface MembersOptions {
   readonly group: string
   readonly nodes: readonly { readonly id: number; readonly socket: string }[]
   /** Prints a progress line. */

@@ -19,3 +19,9 @@ export const ticket: Verb = new Verb(
       withState(options, async all => (await import('../ticket/ticket.ts')).run(action, operands, all), ['ticket']),
     ),
   )
+
+export const certificates: Verb = new Verb(
+  'certificates <booth.conf> <folder>',
+  'make trial TLS certificates for the members of a booth.conf',
+  'muster certificates booth.conf tls',
+).action(async (file, folder) => setExitCode((await import('../certificates.ts')).run(file, folder)))

@@ -5,7 +5,7 @@ import { type Outcome, runProgram } from '../../runtime/resources/agents/program
 import { realAgents } from '../../runtime/resources/agents/system.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 
-export interface HandlerOptions {
+interface HandlerOptions {
   /** For each ticket, a program or a folder of programs, followed by the arguments. */
   readonly commands: ReadonlyMap<string, readonly string[]>
   readonly address: string
@@ -22,7 +22,7 @@ export function handlerRunner({ commands, address, name, file }: HandlerOptions)
     const [target = '', ...args] = commands.get(ticket) ?? []
     const env = {
       ...(process.env as Record<string, string>),
-      ...{ BOOTH_TICKET: ticket, BOOTH_LOCAL: address, BOOTH_CONF_NAME: name, BOOTH_CONF_PATH: path.resolve(file) },
+      BOOTH_TICKET: ticket, BOOTH_LOCAL: address, BOOTH_CONF_NAME: name, BOOTH_CONF_PATH: path.resolve(file),
       BOOTH_TICKET_EXPIRES: String(expires),
     }
     const supervision = { system: realAgents, until: realAgents.clock.now() + week, signal, holds: (): void => undefined }

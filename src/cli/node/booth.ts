@@ -8,6 +8,7 @@ import { controlPath } from '../../runtime/control/control.ts'
 import { realClock } from '../../runtime/host/clock.ts'
 import { setHeapPolicy } from '../../runtime/host/garbage.ts'
 import { nodeBehind } from '../../runtime/pacemaker-tools/installation.ts'
+import type { TlsSettings } from '../../runtime/ring/tls/links.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
@@ -18,7 +19,6 @@ import { loadBooth } from '../shared/load-booth.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
 import type { NodeOptions } from './options.ts'
-import { tlsOf } from './tls.ts'
 
 const misuse = 4
 
@@ -59,7 +59,7 @@ export async function run(options: NodeOptions): Promise<number> {
     const addresses = new Map(conf.members.map(one => [one.id as NodeId, one.ip as string]))
     const commands = new Map(tickets.map(one => [one.name, one.handler]))
     const member = await startMember({
-      ...{ self, addresses, port, nodes, folder, fractions, maxtimeskew, log, members: new Set(addresses.keys()) },
+      self, addresses, port, nodes, folder, fractions, maxtimeskew, log, members: new Set(addresses.keys()),
       control: options.control ?? controlPath(folder),
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
@@ -67,7 +67,7 @@ export async function run(options: NodeOptions): Promise<number> {
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
       ...(key && { key }),
       ...(tls && { tls }),
-      ...{ registry, floating, isSite: role === 'site', ...(cib && { cib }) },
+      registry, floating, isSite: role === 'site', ...(cib && { cib }),
       handler: handlerRunner({ commands, address: own.ip, name, file }),
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
@@ -101,4 +101,21 @@ function keyIn(file: string): Uint8Array {
 function fail(message: string): number {
   process.stderr.write(`muster node: ${message}\n`)
   return misuse
+}
+
+/** Returns the settings for `--tls`, or an error message. */
+function tlsOf(conf: BoothConf, options: NodeOptions): TlsSettings | string | undefined {
+  const { tls, tlsPort, registry } = options
+  if (tls === undefined) return tlsPort === undefined ? undefined : '--tls-port requires --tls'
+  if (!registry) return '--tls requires --registry: boothd does not speak TLS'
+  const port = tlsPort ?? conf.port + 1
+  if (port < 1 || port > 65_535 || port === conf.port)
+    return `--tls-port: expected 1 to 65535 except ${conf.port}, which booth's clients use`
+  const beat = Math.max(500, Math.min(5000, ...conf.tickets.map(one => one.timeout)))
+  return {
+    folder: tls,
+    port,
+    beat,
+    names: new Map(conf.members.map(one => [one.id as NodeId, one.address])),
+  }
 }

@@ -24,13 +24,12 @@ import { withKey } from '../../runtime/satellites/listing.ts'
 import { parentConfig } from '../../runtime/satellites/parenthood.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
-import { exitCodeOf, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, type Log, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { withDefaults } from './installed.ts'
 import type { NodeOptions } from './options.ts'
 import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
 import { satellitesOf } from './satellites.ts'
-import { logStalls } from './stalls.ts'
 import { optimiseForTraffic } from './v8-tuning.ts'
 import { watchdogOf } from './watchdog.ts'
 import { wireOf } from './wire.ts'
@@ -125,9 +124,9 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       observer: optimiseForTraffic,
       names: first.nodes.names,
       configuration: reloadableConfiguration({
-        ...{ first, self, authkey, log, objection: plaintextCheck(conf) },
+        first, self, authkey, log, objection: plaintextCheck(conf),
         ...(satelliteList && { satellites: { file: options.satellites } }),
-        ...{ resources: cluster !== undefined, watchdog: watchdog !== undefined },
+        resources: cluster !== undefined, watchdog: watchdog !== undefined,
       }),
       ipc: options.corosyncIpc === true,
       ...(watchdog && { watchdog }),
@@ -218,4 +217,19 @@ function noSuchNode(conf: CorosyncConf, options: NodeOptions): string {
 function fail(message: string, code: number): number {
   process.stderr.write(`muster node: ${message}\n`)
   return code
+}
+
+/** Logs when the process could not run for half the token timeout: to its peers that looks like a network failure. */
+function logStalls(token: number, log: Log): void {
+  const interval = Math.max(100, token / 4)
+  let last = performance.now()
+  setInterval(() => {
+    const now = performance.now()
+    if (now - last - interval > token / 2) log('stalled', stalledText(now - last))
+    last = now
+  }, interval).unref()
+}
+
+function stalledText(milliseconds: number): string {
+  return `the daemon was not scheduled, or was busy, for ${Math.round(milliseconds)} ms`
 }

@@ -11,7 +11,7 @@ import { changesOf, nodeChanges, summaryText } from '../../policy/summary.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { cibFrom, type Source } from './source.ts'
 
-export interface PolicyOptions extends Source, Request {
+interface PolicyOptions extends Source, Request {
   readonly run?: boolean
   readonly quiet?: boolean
   readonly saveInput?: string

@@ -52,14 +52,12 @@ export async function prepareDeployment(folder: string, rebooted: (id: NodeId) =
     const home = path.join(folder, name)
     mkdirSync(home, { recursive: true })
     return nodeProcess({
-      ...{ ...options, cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'), folder: home },
-      ...{
-        trace: path.join(folder, `${name}.jsonl`),
-        seed: options.id,
-        log: () => undefined,
-        startLimit: 60_000,
-        stopLimit: 30_000,
-      },
+      ...options, cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'), folder: home,
+      trace: path.join(folder, `${name}.jsonl`),
+      seed: options.id,
+      log: () => undefined,
+      startLimit: 60_000,
+      stopLimit: 30_000,
     })
   }
   const [ringConf, aloneConf] = [

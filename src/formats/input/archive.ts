@@ -42,7 +42,7 @@ export interface Contents {
   readonly spare: readonly string[] | undefined
 }
 
-export interface WalkOptions {
+interface WalkOptions {
   /** Filters the content of a wanted member before it is stored. */
   readonly reduce?: (plain: Pieces) => Pieces
   /** Reads a compressed file that is given directly, whatever its name. */
