@@ -77,7 +77,7 @@ function proofOptions({ searchOnly }: CheckOptions): { readonly proofWork?: numb
 
 /**
  * `muster check`: classifies its targets, and passes configurations, status outputs and archives to the other files of this folder. Models
- * are explored here; without targets, the default selection is.
+ * are explored here. Without targets, `selection.ts` chooses them.
  */
 export function run(targets: readonly string[], options: CheckOptions): Promise<number> {
   const tasks = async () => [

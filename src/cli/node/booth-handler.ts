@@ -16,7 +16,7 @@ interface HandlerOptions {
 /** In effect no timeout: the spec cancels a handler through the abort signal. */
 const week = 7 * 86_400_000
 
-/** Runs a ticket's handler with the environment that boothd sets. The programs of a folder run by name order, until one fails. */
+/** Runs a ticket's handler with the environment that boothd sets. The programs of a folder run in name order, until one fails. */
 export function handlerRunner({ commands, address, name, file }: HandlerOptions): RunHandler {
   return async ({ ticket, expires, signal }) => {
     const [target = '', ...args] = commands.get(ticket) ?? []
