@@ -1,6 +1,6 @@
 import { encrypted, type KnetSetup, plain } from '../../lab/ring.ts'
 import type { SuiteResult } from '../suite.ts'
-import { cryptoChanged, largeMessages, linksCut } from './knet-scenes.ts'
+import { cryptoChanged, largeMessages, linksCut } from './knet-scenarios.ts'
 import { fewerVotes, type Plan, playPlans, rounds, type Scene, scenes } from './suite.ts'
 
 /** corosync's default. With much less, links go down by themselves on a busy machine. */

@@ -2,10 +2,10 @@ import { random } from '../../../src/core/random.ts'
 import { corosyncStack } from '../../../src/specs/stacks.ts'
 import { missingHere } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { type Drawn, draw } from './draw.ts'
-import { agrees, type Judged, judge } from './judge.ts'
-import { sayDrawn, sayJudged } from './say.ts'
-import { knet, type Reducers, stage } from './stage.ts'
+import { type Drawn, draw } from './generate.ts'
+import { agrees, type Judged, judge } from './compare.ts'
+import { sayDrawn, sayJudged } from './format.ts'
+import { knet, type Reducers, stage } from './record.ts'
 
 /** Scenarios are numbered by their seeds, from `seed` on. Every third has Muster nodes in its ring. */
 const rounds = Number(process.env.MUSTER_ROUNDS ?? (process.env.MUSTER_NIGHTLY ? 15 : 6))

@@ -2,7 +2,7 @@ import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node
 import path from 'node:path'
 import { primitive } from './cib.ts'
 import { names } from './nodes.ts'
-import type { Scene } from './scenes.ts'
+import type { Scene } from './scenarios.ts'
 
 /** A cluster with a dynamic nodelist, a group, alerts, unfencing and fencing levels, of which the first cannot work. */
 export function growingCluster(folder: string): { readonly cib: string; readonly scenes: readonly Scene[] } {

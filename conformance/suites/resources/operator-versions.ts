@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { names } from './nodes.ts'
 import { check, cli, launch, type Session, same } from './operator-session.ts'
-import type { Scene } from './scenes.ts'
+import type { Scene } from './scenarios.ts'
 
 export const nobody = 65_534
 

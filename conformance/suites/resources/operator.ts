@@ -1,7 +1,7 @@
 import { rmSync, statSync } from 'node:fs'
 import { stateFile } from './operator-cib.ts'
 import { check, type Session, same } from './operator-session.ts'
-import type { Scene } from './scenes.ts'
+import type { Scene } from './scenarios.ts'
 
 /** The commands of `muster resources`. Each scenario leaves the cluster as it found it. */
 export function commandScenes(folder: string, { type, begin, where, promoted, journal }: Session): readonly Scene[] {

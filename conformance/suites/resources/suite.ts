@@ -12,7 +12,7 @@ import { operatedCib, stateFile } from './operator-cib.ts'
 import { cli, launch, sessionIn } from './operator-session.ts'
 import { cibScenes, nobody } from './operator-versions.ts'
 import { comparePatchsets } from './patchsets.ts'
-import { type Expect, resourcesIn, type Scene, scenesOf, serviceFile, unfenced } from './scenes.ts'
+import { type Expect, resourcesIn, type Scene, scenesOf, serviceFile, unfenced } from './scenarios.ts'
 import { leaksIn } from './secrets.ts'
 
 const dummy = '/usr/lib/ocf/resource.d/heartbeat/Dummy'

@@ -1,7 +1,7 @@
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import { differences, type Seen } from '../quorum/scenario.ts'
 import { Prediction, slack } from './predict.ts'
-import type { Played } from './stage.ts'
+import type { Played } from './record.ts'
 
 /** Where real nodes and the reducers part; empty lists when they do not. */
 export interface Judged {

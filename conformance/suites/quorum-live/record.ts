@@ -8,7 +8,7 @@ import { type MusterMember, RealMember } from '../../lab/members.ts'
 import { encrypted, Ring, type Setup } from '../../lab/ring.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import type { Seen } from '../quorum/scenario.ts'
-import { type Drawn, type Step, window } from './draw.ts'
+import { type Drawn, type Step, window } from './generate.ts'
 import type { Ran } from './predict.ts'
 import { type Entry, streamOfLog, streamOfTrace } from './stream.ts'
 

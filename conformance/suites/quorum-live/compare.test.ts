@@ -6,9 +6,9 @@ import { rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
 import type { Seen } from '../quorum/scenario.ts'
-import { draw } from './draw.ts'
-import { judge } from './judge.ts'
-import { sayJudged } from './say.ts'
+import { draw } from './generate.ts'
+import { judge } from './compare.ts'
+import { sayJudged } from './format.ts'
 import { type Entry, streamOfLog } from './stream.ts'
 
 const { program } = await loadSpecs()

@@ -1,6 +1,6 @@
 import type { Seen } from '../quorum/scenario.ts'
-import type { Drawn, Setup, Step } from './draw.ts'
-import type { Differs, Judged } from './judge.ts'
+import type { Drawn, Setup, Step } from './generate.ts'
+import type { Differs, Judged } from './compare.ts'
 
 /** A scenario as an operator would tell it, up to a step (from 0). */
 export function sayDrawn({ nodes, muster, setup, steps }: Drawn, upTo: number): string[] {
