@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { connectGroup, type GroupClient, type GroupEvent, type Member as Process } from '../../src/client/index.ts'
-import { beside } from './namespaces.ts'
+import { nsenterArgs } from './namespaces.ts'
 
 /** A process in a group, on a real or a Muster node. */
-export interface GroupPerson {
+export interface RecordingClient {
   readonly node: number
   /** What it was told, one word each. */
   readonly told: readonly string[]
@@ -23,8 +23,8 @@ interface CpgClient {
 
 /** Runs cpg-client.py, a client over libcpg, in the namespaces of a running corosync. */
 function cpgClient(pid: number, group: string, onLine: (line: string) => void): CpgClient {
-  const child = spawn('nsenter', beside(pid, 'python3', program, group), { stdio: ['pipe', 'pipe', 'ignore'] })
-  const gone = new Promise<void>(resolve => child.once('exit', () => resolve()))
+  const child = spawn('nsenter', nsenterArgs(pid, 'python3', program, group), { stdio: ['pipe', 'pipe', 'ignore'] })
+  const exited = new Promise<void>(resolve => child.once('exit', () => resolve()))
   let rest = ''
   child.stdin.on('error', () => undefined)
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
@@ -36,26 +36,26 @@ function cpgClient(pid: number, group: string, onLine: (line: string) => void): 
     command: line => void child.stdin.write(`${line}\n`),
     close: async () => {
       child.kill('SIGKILL')
-      await gone
+      await exited
     },
   }
 }
 
 /** A group member on a real corosync node. */
-export function realPerson(node: number, pid: number, group: string): GroupPerson {
+export function libcpgClient(node: number, pid: number, group: string): RecordingClient {
   const told: string[] = []
   const { command, close } = cpgClient(pid, group, line => {
     const event = JSON.parse(line) as GroupEvent & { readonly body?: string }
     const body = event.body === undefined ? {} : { body: Uint8Array.from(Buffer.from(event.body, 'base64')) }
-    told.push(word({ ...event, ...body } as GroupEvent))
+    told.push(formatEvent({ ...event, ...body } as GroupEvent))
   })
   return { node, told, close, send: body => command(`send ${Buffer.from(body).toString('base64')}`) }
 }
 
 /** A client over the control socket of a Muster node. */
-export async function musterPerson(node: number, socket: string, group: string): Promise<GroupPerson> {
+export async function controlSocketClient(node: number, socket: string, group: string): Promise<RecordingClient> {
   const told: string[] = []
-  const client: GroupClient = await connectGroup({ socket, onEvent: event => told.push(word(event)) })
+  const client: GroupClient = await connectGroup({ socket, onEvent: event => told.push(formatEvent(event)) })
   await client.join(group)
   return {
     ...{ node, told },
@@ -67,7 +67,7 @@ export async function musterPerson(node: number, socket: string, group: string):
 }
 
 /** An event as one line that is the same for whoever is told the same. Large bodies are told by size and sum. */
-export function word(event: GroupEvent): string {
+export function formatEvent(event: GroupEvent): string {
   const names = (all: readonly (Process & { readonly reason?: string })[]) =>
     all
       .map(({ node, pid, reason }) => `${node}:${pid}${reason === undefined ? '' : ` ${reason}`}`)
@@ -77,7 +77,7 @@ export function word(event: GroupEvent): string {
     case 'deliver': {
       const { node, pid, body } = event
       const text = Buffer.from(body).toString('utf8')
-      const sum = body.reduce((so, byte) => (so * 31 + byte) % 1_000_003, 7)
+      const sum = body.reduce((hash, byte) => (hash * 31 + byte) % 1_000_003, 7)
       return `${node}:${pid} says ${text.length < 40 ? text : `${text.slice(0, 20)}… (${body.byteLength}, ${sum})`}`
     }
     case 'configuration': {

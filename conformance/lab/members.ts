@@ -6,8 +6,8 @@ import { ask, controlPath } from '../../src/runtime/control/control.ts'
 import type { QuorumAnswer } from '../../src/runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../../src/runtime/groups/quorum-info.ts'
 import type { Json } from '../../src/trace/values.ts'
-import { type GroupPerson, musterPerson, realPerson } from './group-clients.ts'
-import { beside } from './namespaces.ts'
+import { type RecordingClient, controlSocketClient, libcpgClient } from './group-clients.ts'
+import { nsenterArgs } from './namespaces.ts'
 import type { Network } from './network.ts'
 
 /** How a node sees its cluster, in the words of corosync-quorumtool. */
@@ -49,7 +49,7 @@ export interface Member {
   /** It reads its configuration again; of corosync, all that it reaches do. */
   readonly reload: () => Promise<boolean>
   /** A new client on it, on its way into this group. */
-  readonly person: (group: string) => Promise<GroupPerson>
+  readonly person: (group: string) => Promise<RecordingClient>
   /** What it logged so far. */
   readonly log: () => string
   /** What its log says that it should not. */
@@ -83,8 +83,8 @@ abstract class Process {
 }
 
 /** What a daemon says when it was sent something that it should not have been; and what it says of the machine below. */
-const wrong = /assert|segfault|sanity|malformed|invalid|corrupt|crit\b|alert/i
-const harmless = /sched|memlock|watchdog/i
+const errorPattern = /assert|segfault|sanity|malformed|invalid|corrupt|crit\b|alert/i
+const harmlessPattern = /sched|memlock|watchdog/i
 
 const deviceProgram = fileURLToPath(new URL('../../../conformance/examples/clients/device-client.py', import.meta.url))
 
@@ -136,7 +136,7 @@ export class RealMember extends Process implements Member {
   }
   /** The values below a key, as corosync-cmapctl prints them. */
   values(prefix: string): ReadonlyMap<string, string> {
-    const args = beside(this.child?.pid, 'corosync-cmapctl', prefix)
+    const args = nsenterArgs(this.child?.pid, 'corosync-cmapctl', prefix)
     const text = execFileSync('nsenter', args, { timeout: 10_000, encoding: 'utf8' })
     return new Map(
       [...text.matchAll(/^(\S+) \(\w+\) = (.*)$/gm)].map(([, key = '', value = '']) => [
@@ -146,7 +146,7 @@ export class RealMember extends Process implements Member {
     )
   }
   async linksUp(): Promise<readonly Link[]> {
-    const args = beside(this.child?.pid, 'corosync-cfgtool', '-n')
+    const args = nsenterArgs(this.child?.pid, 'corosync-cfgtool', '-n')
     const { stdout } = spawnSync('nsenter', args, { timeout: 3000, encoding: 'utf8' })
     return stdout.split(/^nodeid: /m).flatMap(part =>
       [...part.matchAll(/LINK: (\d).* connected/g)].map(([, link]) => ({
@@ -158,7 +158,7 @@ export class RealMember extends Process implements Member {
   /** Whether a tool on this node did it. */
   async #ask(...command: readonly string[]): Promise<boolean> {
     try {
-      execFileSync('nsenter', beside(this.child?.pid, ...command), {
+      execFileSync('nsenter', nsenterArgs(this.child?.pid, ...command), {
         timeout: 5000,
         stdio: 'ignore',
       })
@@ -175,7 +175,7 @@ export class RealMember extends Process implements Member {
   async see(): Promise<Seen | undefined> {
     if (!this.up()) return undefined
     try {
-      const args = beside(this.child?.pid, 'corosync-quorumtool', '-s')
+      const args = nsenterArgs(this.child?.pid, 'corosync-quorumtool', '-s')
       // Its exit status is that of the quorum.
       const text = execFileSync('nsenter', args, { timeout: 3000, stdio: ['ignore', 'pipe', 'ignore'] }).toString()
       return readQuorumtool(text)
@@ -185,13 +185,13 @@ export class RealMember extends Process implements Member {
     }
   }
 
-  async person(group: string): Promise<GroupPerson> {
-    return realPerson(this.node, this.child?.pid ?? 0, group)
+  async person(group: string): Promise<RecordingClient> {
+    return libcpgClient(this.node, this.child?.pid ?? 0, group)
   }
 
   /** A quorum device with this name, that casts its vote on this node from now on; or that is there and never does. */
   device(name: string, votes: 'always' | 'never'): ChildProcess {
-    const command = beside(this.child?.pid, 'python3', deviceProgram, name, votes)
+    const command = nsenterArgs(this.child?.pid, 'python3', deviceProgram, name, votes)
     const out = openSync(path.join(this.#folder, 'device'), 'a')
     const child = spawn('nsenter', command, { stdio: ['ignore', out, out] })
     closeSync(out)
@@ -202,7 +202,7 @@ export class RealMember extends Process implements Member {
     return [read(path.join(this.#folder, 'output')), this.log()]
       .join('\n')
       .split('\n')
-      .filter(line => wrong.test(line) && !harmless.test(line))
+      .filter(line => errorPattern.test(line) && !harmlessPattern.test(line))
   }
 }
 
@@ -261,11 +261,11 @@ export class MusterMember extends Process implements Member {
   async see(): Promise<Seen | undefined> {
     if (!this.up()) return undefined
     try {
-      const told = (await ask(this.socket(), { do: 'quorum' }, 1000)) as unknown as QuorumStatus
-      if (told.ring === undefined) return undefined
-      const { ring, quorate, expectedVotes, highestExpected, totalVotes, quorum, flags } = told
+      const status = (await ask(this.socket(), { do: 'quorum' }, 1000)) as unknown as QuorumStatus
+      if (status.ring === undefined) return undefined
+      const { ring, quorate, expectedVotes, highestExpected, totalVotes, quorum, flags } = status
       return {
-        ...{ members: told.members.map(one => one.node), ring, quorate, expected: expectedVotes },
+        ...{ members: status.members.map(one => one.node), ring, quorate, expected: expectedVotes },
         ...{ highest: highestExpected, total: totalVotes, quorum, flags: flags.join(' ') },
       }
     } catch {
@@ -308,8 +308,8 @@ export class MusterMember extends Process implements Member {
   socket(): string {
     return controlPath(this.#folder)
   }
-  person(group: string): Promise<GroupPerson> {
-    return musterPerson(this.node, this.socket(), group)
+  person(group: string): Promise<RecordingClient> {
+    return controlSocketClient(this.node, this.socket(), group)
   }
 
   log(): string {

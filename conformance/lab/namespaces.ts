@@ -21,7 +21,7 @@ export function runIn(name: string, ...command: readonly string[]): string {
 }
 
 /** The arguments of nsenter for a command in the network and mount namespaces of a process. */
-export function beside(pid: number | undefined, ...command: readonly string[]): string[] {
+export function nsenterArgs(pid: number | undefined, ...command: readonly string[]): string[] {
   return ['-t', String(pid), '-n', '-m', ...command]
 }
 

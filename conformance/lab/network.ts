@@ -66,14 +66,14 @@ export class Network {
   }
 
   /** Packets from one node to another that fit these words of iptables are dropped, until `loss` is set anew. */
-  drop(from: number, to: number, ...fitting: readonly string[]): void {
-    this.#tables('-A', 'LOSS', '-s', this.address(from), '-d', this.address(to), ...fitting, '-j', 'DROP')
+  drop(from: number, to: number, ...filter: readonly string[]): void {
+    this.#tables('-A', 'LOSS', '-s', this.address(from), '-d', this.address(to), ...filter, '-j', 'DROP')
   }
   /** Of packets that fit, only the first gets through. */
-  once(from: number, to: number, ...fitting: readonly string[]): void {
-    const way = ['-A', 'LOSS', '-s', this.address(from), '-d', this.address(to), ...fitting]
-    this.#tables(...way, '-m', 'recent', '--name', 'once', '--rcheck', '-j', 'DROP')
-    this.#tables(...way, '-m', 'recent', '--name', 'once', '--set')
+  once(from: number, to: number, ...filter: readonly string[]): void {
+    const rule = ['-A', 'LOSS', '-s', this.address(from), '-d', this.address(to), ...filter]
+    this.#tables(...rule, '-m', 'recent', '--name', 'once', '--rcheck', '-j', 'DROP')
+    this.#tables(...rule, '-m', 'recent', '--name', 'once', '--set')
   }
   /** How many packets a node has sent. */
   sent(node: number): number {
@@ -81,16 +81,16 @@ export class Network {
     return Number(runIn(this.of(node), 'cat', counter))
   }
   /** What tcpdump's expression `fitting` lets through on the way from a node, as a capture of so many packets. */
-  capture(node: number, fitting: string, packets: number, ...options: readonly string[]): Uint8Array {
-    return execFileSync('ip', [...this.#tcpdump(node), ...options, '-c', String(packets), '-w', '-', fitting], {
+  capture(node: number, filter: string, packets: number, ...options: readonly string[]): Uint8Array {
+    return execFileSync('ip', [...this.#tcpdump(node), ...options, '-c', String(packets), '-w', '-', filter], {
       timeout: 5000,
       stdio: ['ignore', 'pipe', 'ignore'],
     })
   }
   /** Looks from now on; `seen` ends with the first packet that fits, or after so many milliseconds. */
-  async watch(node: number, fitting: string, patience: number): Promise<{ readonly seen: Promise<void> }> {
-    const child = spawn('ip', [...this.#tcpdump(node), '-c', '1', '-w', '/dev/null', fitting], {
-      timeout: patience,
+  async watch(node: number, filter: string, timeoutMs: number): Promise<{ readonly seen: Promise<void> }> {
+    const child = spawn('ip', [...this.#tcpdump(node), '-c', '1', '-w', '/dev/null', filter], {
+      timeout: timeoutMs,
       stdio: ['ignore', 'ignore', 'pipe'],
     })
     const seen = once(child, 'exit').then(() => undefined)

@@ -9,7 +9,7 @@ import { type Member, MusterMember, type MusterOptions, RealMember, type Seen } 
 import { Network } from './network.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */
-const patience = 25_000
+const timeoutMs = 25_000
 
 /** What corosync.conf says of votes: lines for the section `quorum`, and `quorum_votes` of nodes that have it. */
 export interface Setup {
@@ -34,7 +34,7 @@ export interface KnetSetup extends Crypto {
 export const plain: Crypto = { cipher: 'none', hash: 'none' }
 export const encrypted: Crypto = { cipher: 'aes256', hash: 'sha256' }
 
-export function sayTransport(knet: KnetSetup | undefined): string {
+export function describeTransport(knet: KnetSetup | undefined): string {
   if (!knet) return 'udpu'
   const { cipher, hash, links = 1, mode, compression } = knet
   return ['knet', hash !== 'none' && `${cipher}/${hash}`, links > 1 && `${links} links`, mode, compression]
@@ -146,7 +146,7 @@ export class Ring {
 
   /** What each node shows once it sees just its own side; whether they agree on the votes is not asked. */
   async parted(): Promise<ReadonlyMap<number, Seen>> {
-    const until = Date.now() + patience
+    const deadline = Date.now() + timeoutMs
     for (;;) {
       const seen = new Map<number, Seen>()
       for (const group of this.#groups)
@@ -156,7 +156,7 @@ export class Ring {
           if (one?.members.join() === side.join()) seen.set(node, one)
         }
       const up = [...this.members.values()].filter(one => one.up()).length
-      if (seen.size === up || Date.now() > until) return seen
+      if (seen.size === up || Date.now() > deadline) return seen
       await new Promise(resolve => setTimeout(resolve, 100))
     }
   }
@@ -165,16 +165,16 @@ export class Ring {
    * What each node shows once it sees just its own side, and for `still` milliseconds no ring is formed any more. `undefined` when
    * they do not get there.
    */
-  async calm(still: number): Promise<ReadonlyMap<number, Seen> | undefined> {
-    const until = Date.now() + patience
+  async stable(quietMs: number): Promise<ReadonlyMap<number, Seen> | undefined> {
+    const deadline = Date.now() + timeoutMs
     for (;;) {
       const before = await this.parted()
-      await new Promise(resolve => setTimeout(resolve, still))
+      await new Promise(resolve => setTimeout(resolve, quietMs))
       const after = await this.parted()
       const up = [...this.members.values()].filter(one => one.up()).length
       const same = [...after].every(([node, { ring }]) => before.get(node)?.ring === ring)
       if (same && after.size === up) return after
-      if (Date.now() > until) return undefined
+      if (Date.now() > deadline) return undefined
     }
   }
 
@@ -183,16 +183,16 @@ export class Ring {
    * When they do not get there: what differs, and the last that each node logged.
    */
   async settled(paused: ReadonlySet<number> = new Set()): Promise<string[]> {
-    const until = Date.now() + patience
+    const deadline = Date.now() + timeoutMs
     for (;;) {
       const found = await this.#differences(paused)
       if (found.length === 0) return found
-      if (Date.now() > until) return [...found, ...this.#lastWords()]
+      if (Date.now() > deadline) return [...found, ...this.#logTails()]
       await new Promise(resolve => setTimeout(resolve, 150))
     }
   }
 
-  #lastWords(): string[] {
+  #logTails(): string[] {
     const last = (log: string) => log.trimEnd().split('\n').slice(-6)
     return [...this.members.values()].flatMap(one => last(one.log()).map(line => `node ${one.node} logged: ${line}`))
   }

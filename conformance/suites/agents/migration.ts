@@ -6,7 +6,7 @@ import { type Compared, compared, type Scenario } from '../services/scenario.ts'
 export function migrationAndReload(): Compared {
   return compared<string>(scenarioOf, (ours, theirs) => ({
     looks: theirs.size,
-    told: `the calls of ${theirs.size} steps of migration and reload`,
+    summary: `the calls of ${theirs.size} steps of migration and reload`,
     differences: [...theirs].flatMap(([step, calls]) =>
       ours.get(step) === calls ? [] : [`${step}: ${ours.get(step)}; Pacemaker: ${calls}`],
     ),

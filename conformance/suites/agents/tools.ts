@@ -25,7 +25,7 @@ const configuration: Configuration = {
 export function tools(): Compared {
   return compared<string>(scenarioOf, (ours, theirs) => ({
     looks: theirs.size,
-    told: `${theirs.size} tool calls`,
+    summary: `${theirs.size} tool calls`,
     differences: [...theirs].flatMap(([call, expected]) =>
       ours.get(call) === expected ? [] : [`${call}: ${difference(ours.get(call) ?? '', expected)}`],
     ),

@@ -5,15 +5,15 @@ import { a, addresses, arbitrator, b, Members, type Program, times } from './mem
 import type { Checks, Scenario } from './scenario.ts'
 
 /** The same commands go to three boothd and to three members of Muster; output and exit codes must agree. */
-function compared(session: (members: Members, say: Say, program: Program) => Promise<void>): Scenario['play'] {
+function compared(session: (members: Members, transcribe: Transcribe, program: Program) => Promise<void>): Scenario['play'] {
   const transcript = (checks: Checks, folder: string, program: Program): Promise<string[]> =>
     Members.with(checks, path.join(folder, program), async members => {
       const lines: string[] = []
-      const say: Say = async (line, member = a, conf = members.conf) => {
+      const transcribe: Transcribe = async (line, member = a, conf = members.conf) => {
         const { code = 0, output } = await members.client(line, member, conf)
-        lines.push(`${line} at ${member}: exit ${code}\n${normal(output)}`)
+        lines.push(`${line} at ${member}: exit ${code}\n${normalised(output)}`)
       }
-      await session(members, say, program)
+      await session(members, transcribe, program)
       return lines
     })
   return async (checks, folder) => {
@@ -26,10 +26,10 @@ function compared(session: (members: Members, say: Say, program: Program) => Pro
   }
 }
 
-type Say = (line: string, member?: string, conf?: string) => Promise<void>
+type Transcribe = (line: string, member?: string, conf?: string) => Promise<void>
 
 /** Without times, process ids and counts of packets. Two lines depend on timing, also with boothd. */
-function normal(output: string): string {
+function normalised(output: string): string {
   return output
     .replace(/^\w{3} [ \d]\d [\d:]{8} \S+ \S+ \[\d+\]: /gm, '')
     .replace(/^.*packet timestamp older than previous one\n/gm, '')
@@ -50,45 +50,45 @@ function knownAt(checks: Checks, members: Members, member: string, pattern: RegE
 
 function booth(authfile: string | null): Scenario['play'] {
   return (checks, folder) =>
-    compared(async (members, say, program) => {
+    compared(async (members, transcribe, program) => {
       members.configure(`ticket = "shop"\n${times}ticket = "mail"\n${times}`, authfile)
       await startAll(members, program)
-      for (const line of ['booth list', 'booth grant none', 'booth revoke shop', 'booth grant -C shop']) await say(line)
+      for (const line of ['booth list', 'booth grant none', 'booth revoke shop', 'booth grant -C shop']) await transcribe(line)
       await members.ownedBy(a)
       for (const member of addresses) {
         await knownAt(checks, members, member, /shop, leader: 127/)
-        await say('booth list', member)
+        await transcribe('booth list', member)
       }
-      await say('booth peers')
-      await say('booth grant shop', b)
-      await say('booth grant mail', arbitrator)
-      await say('booth revoke -w shop', b)
+      await transcribe('booth peers')
+      await transcribe('booth grant shop', b)
+      await transcribe('booth grant mail', arbitrator)
+      await transcribe('booth revoke -w shop', b)
       await members.ownedBy(undefined)
       await knownAt(checks, members, b, /shop, leader: NONE/i)
-      await say('booth list')
+      await transcribe('booth list')
       if (authfile !== null) {
         const wrong = members.file('wrong.conf')
         members.writeKey('other', randomBytes(64))
         members.configure(`ticket = "shop"\n${times}`, 'other', wrong)
-        for (const line of ['booth list', 'booth grant -F shop']) await say(line, a, wrong)
-        await say('booth list')
+        for (const line of ['booth list', 'booth grant -F shop']) await transcribe(line, a, wrong)
+        await transcribe('booth list')
       }
       await members.stop(b)
-      await say('booth grant -F -w mail')
+      await transcribe('booth grant -F -w mail')
       await members.ownedBy(a, 'mail')
     })(checks, folder)
 }
 
-const delayedGrant = compared(async (members, say, program) => {
+const delayedGrant = compared(async (members, transcribe, program) => {
   members.configure(`ticket = "shop"\n${times}expire = 600\nticket = "mail"\n${times}`)
   await startAll(members, program, [a, arbitrator])
-  await say('booth grant -w shop')
-  await say('booth list')
-  await say('booth grant -C mail')
+  await transcribe('booth grant -w shop')
+  await transcribe('booth list')
+  await transcribe('booth grant -C mail')
   await members.ownedBy(a, 'mail')
 })
 
-const geostore = compared(async (members, say, program) => {
+const geostore = compared(async (members, transcribe, program) => {
   members.configure(`ticket = "shop"\n${times}attr-prereq = manual state eq ready\n`)
   await startAll(members, program)
   for (const line of [
@@ -101,7 +101,7 @@ const geostore = compared(async (members, say, program) => {
     ],
     ...['geostore delete long', 'geostore delete long', 'booth grant -w shop'],
   ])
-    await say(line)
+    await transcribe(line)
   await members.ownedBy(a)
 })
 

@@ -22,8 +22,8 @@ export async function boothConf({ corpus }: SuiteOptions): Promise<SuiteResult> 
     const text = readFileSync(path.join(folder, name), 'utf8')
     const { conf, diagnostics } = readBoothConf(text, name, { lookup: host => hosts[host], keySize })
     if ((conf ? 'accepted' : 'refused') === verdict) return []
-    const said = diagnostics.map(one => `${one.span.line}: ${one.message}`)
-    return [{ name, lines: [`boothd: ${verdict} ${message ?? ''}`, ...said] }]
+    const messages = diagnostics.map(one => `${one.span.line}: ${one.message}`)
+    return [{ name, lines: [`boothd: ${verdict} ${message ?? ''}`, ...messages] }]
   })
   const played = rows.length
   return { suite, matched: played - failures.length, played, looks: played, failures, leftOut: [] }

@@ -16,7 +16,7 @@ export const port = 19_929
 export const key: Buffer = Buffer.from(`${'\xf0'.repeat(63)}\n`, 'latin1')
 export const times = 'expire = 8000ms\nrenewal-freq = 2500ms\ntimeout = 600ms\nretries = 3\nacquire-after = 3500ms\n'
 /** So many renewals take longer than a lease. */
-const leaseOfRenewals = 4
+const renewalsOverLease = 4
 
 export type Program = 'boothd' | 'muster'
 
@@ -78,9 +78,9 @@ export class Members {
 
   /** Resolves when the member takes requests. */
   async start(member: string, program: Program, ...flags: readonly string[]): Promise<void> {
-    const place = String(addresses.indexOf(member) + 1)
+    const id = String(addresses.indexOf(member) + 1)
     const [node = '', main = ''] = this.#cli
-    const muster = [node, '--require', this.file('clock.cjs'), main, 'node', '--config', this.conf, '--id', place]
+    const muster = [node, '--require', this.file('clock.cjs'), main, 'node', '--config', this.conf, '--id', id]
     const words = {
       boothd: ['boothd', 'daemon', '-S', '-D', '-s', member, '-c', this.conf, '-l', this.file(member, 'lock')],
       muster: [...muster, '--state', this.file(member, 'state'), ...flags],
@@ -160,7 +160,7 @@ export class Members {
     await trial()
     const after = this.writes(site).length
     const lost = (): boolean => this.writes(site).slice(before).includes('revoked')
-    await this.#checks.until('a lease has passed', () => lost() || this.writes(site).length > after + leaseOfRenewals)
+    await this.#checks.until('a lease has passed', () => lost() || this.writes(site).length > after + renewalsOverLease)
     this.#checks.expect(`${site} keeps the ticket`, !lost(), this.log(site).slice(-2000))
     await this.ownedBy(site)
   }

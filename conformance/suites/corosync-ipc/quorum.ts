@@ -1,6 +1,6 @@
 import { Twins } from './compare.ts'
 import { listedSatellite, satellite } from './quorum-satellite.ts'
-import { installProbe, probe, samePcs, sameQuorum, timeless } from './quorum-tools.ts'
+import { installProbe, probe, samePcs, sameQuorum, withoutTimes } from './quorum-tools.ts'
 import type { Scenario } from './scenario.ts'
 
 /** libquorum and libvotequorum give the tools and a C client what corosync gives them. */
@@ -22,8 +22,8 @@ export const quorum: readonly Scenario[] = [
       })
       await loseAndRegain(twins)
       for (const handle of ['model0', 'model1', 'votequorum'])
-        await twins.same(1, `grep ^${handle} /var/log/events.log`, timeless, 10)
-      await twins.same(1, "grep -E '^(Nodes|Ring ID|Quorate):' /var/log/monitor.log", timeless, 10)
+        await twins.same(1, `grep ^${handle} /var/log/events.log`, withoutTimes, 10)
+      await twins.same(1, "grep -E '^(Nodes|Ring ID|Quorate):' /var/log/monitor.log", withoutTimes, 10)
 
       await twins.same(2, 'corosync-quorumtool -v 2; corosync-quorumtool -v 3 -n 1; corosync-quorumtool -v 1 -n 9')
       await sameQuorum(twins, 1, /Total votes: +5\n/)
@@ -38,7 +38,7 @@ export const quorum: readonly Scenario[] = [
       await twins.both(ring => ring.stop(ring.last))
       await sameQuorum(twins, 1, /Total votes: +1\n.*2Node Quorate/s)
       await samePcs(twins, 1)
-      const calls = await twins.same(1, `${probe} calls`, timeless)
+      const calls = await twins.same(1, `${probe} calls`, withoutTimes)
       twins.muster.expect(`the device is renamed:\n${calls}`, /device 0 'c'/.test(calls) && !calls.includes('exit'))
     },
   },

@@ -63,15 +63,15 @@ function selects(name: string, scenario: Scenario): boolean {
 async function play({ name, run }: Scenario, folder: string): Promise<Outcome> {
   const rings: Ring[] = []
   const started = performance.now()
-  const ending = await run(async options => {
+  const result = await run(async options => {
     const ring = new Ring(new Lab(path.join(folder, `${name}-${rings.length + 1}`), options.hosts.length), options)
     rings.push(ring)
     await ring.open()
     return ring
   }).catch((error: Error) => error)
-  const lines = ending instanceof Error ? ending.message.split('\n') : []
+  const lines = result instanceof Error ? result.message.split('\n') : []
   for (const { lab } of rings) {
-    if (ending instanceof Error) lab.log(ending.stack ?? ending.message)
+    if (result instanceof Error) lab.log(result.stack ?? result.message)
     await lab.close()
   }
   for (const { stack, hosts, options } of lines.length === 0 ? rings : []) {
@@ -80,7 +80,7 @@ async function play({ name, run }: Scenario, folder: string): Promise<Outcome> {
       lines.push(`muster conform: ${traces.verdict}`, ...traces.report.split('\n').slice(0, 12))
   }
   const seconds = Math.round((performance.now() - started) / 1000)
-  const told = `${name} (${seconds} s)${typeof ending === 'string' ? `: ${ending}` : ''}`
+  const told = `${name} (${seconds} s)${typeof result === 'string' ? `: ${result}` : ''}`
   if (process.env.MUSTER_VERBOSE) console.error([told, ...lines].join('\n  '))
   return { name, lines, looks: rings.reduce((sum, ring) => sum + ring.checks, 0), told }
 }

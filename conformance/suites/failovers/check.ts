@@ -40,27 +40,27 @@ export async function check(fault: string, stack: Stack['kind'], folder: string,
   const lines: string[] = []
   for (const { whole, syslog, files } of inputs) {
     const given = files.map(file => path.join(folder, file))
-    const said = given.every(existsSync) ? (await explain(given)).replace(/\s+/g, ' ') : 'a log is missing'
+    const output = given.every(existsSync) ? (await explain(given)).replace(/\s+/g, ' ') : 'a log is missing'
     const answer = (stack === 'muster' ? wanted.ofMuster : syslog ? wanted.fromSyslog : undefined) ?? wanted.answer
     const wrong = [
-      ...(whole ? fromAll(said, { ...wanted, answer }, observed) : fromOne(said, wanted)),
+      ...(whole ? fromAll(output, { ...wanted, answer }, observed) : fromOne(output, wanted)),
       // The note that there is no answer names what was looked for.
-      ...(wanted.never?.exec(said.replace(/^No answer: .*?\. /, '')) ?? []).map(text => `unexpected "${text}"`),
+      ...(wanted.never?.exec(output.replace(/^No answer: .*?\. /, '')) ?? []).map(text => `unexpected "${text}"`),
     ]
-    if (wrong.length > 0) lines.push(`${files.join(' ')}: ${wrong.join('; ')}`, `  ${said.slice(0, 400)}`)
+    if (wrong.length > 0) lines.push(`${files.join(' ')}: ${wrong.join('; ')}`, `  ${output.slice(0, 400)}`)
   }
   return { lines, looks: inputs.length }
 }
 
 /** The first answer, with its chain and what it cannot tell. */
-function firstAnswer(said: string): string | undefined {
-  return /^Answer \(.*?\): (.*?)(?: Also \(| Diagnosis| What happened, according|$)/.exec(said)?.[1]
+function firstAnswer(output: string): string | undefined {
+  return /^Answer \(.*?\): (.*?)(?: Also \(| Diagnosis| What happened, according|$)/.exec(output)?.[1]
 }
 
 const firstLink = / (?:context|trigger|decision|fencing|recovery) \d\d:\d\d:\d\d .*/
 
-function fromAll(said: string, { answer, roles, outage }: Expected, observed: Observed): string[] {
-  const first = firstAnswer(said) ?? ''
+function fromAll(output: string, { answer, roles, outage }: Expected, observed: Observed): string[] {
+  const first = firstAnswer(output) ?? ''
   const logged = Number(/ outage about (\d+) s/.exec(first)?.[1])
   const seen = outage && (observed[outage] ?? 0)
   return [
@@ -72,10 +72,10 @@ function fromAll(said: string, { answer, roles, outage }: Expected, observed: Ob
   ]
 }
 
-function fromOne(said: string, { partly }: Expected): string[] {
-  const first = firstAnswer(said)
+function fromOne(output: string, { partly }: Expected): string[] {
+  const first = firstAnswer(output)
   if (first === undefined)
-    return /^(?:No answer:|Diagnosis: .* Not in these logs:) .* see .*log/.test(said)
+    return /^(?:No answer:|Diagnosis: .* Not in these logs:) .* see .*log/.test(output)
       ? []
       : ['neither an answer nor where to look']
   const namesFile = /Not in these logs: .*(?:log|pe-\w+-\d)/.test(first)

@@ -59,5 +59,5 @@ export const exporter: Compared = compared(scenarioOf, (ours, theirs) => {
   const differences = names
     .filter(name => ours.get(name) !== theirs.get(name))
     .map(name => `${name}: ${ours.get(name) ?? 'absent'}; the exporter has ${theirs.get(name) ?? 'none'}`)
-  return { differences, looks: names.length, told: `${names.length} samples` }
+  return { differences, looks: names.length, summary: `${names.length} samples` }
 })

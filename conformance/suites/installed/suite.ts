@@ -15,7 +15,7 @@ export function installed(): Promise<SuiteResult> {
     // The longest first.
     scenarios: [...takeovers, ...upgrades, ...watchdogs, statusPage, ...defaults],
     compared: [exporter],
-    telling: 'defaults,watchdog_partition,status_page,takeover',
+    defaultScenarios: 'defaults,watchdog_partition,status_page,takeover',
     nightlyStacks: 'muster',
     labs: 4,
     musterOf: installedMuster,

@@ -5,8 +5,8 @@ import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import type { MusterMember, RealMember } from '../../lab/members.ts'
-import { beside, missingHere } from '../../lab/namespaces.ts'
-import { encrypted, type KnetSetup, plain, Ring, sayTransport } from '../../lab/ring.ts'
+import { nsenterArgs, missingHere } from '../../lab/namespaces.ts'
+import { encrypted, type KnetSetup, plain, Ring, describeTransport } from '../../lab/ring.ts'
 import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
 
 /**
@@ -28,25 +28,25 @@ const nodes = [1, 2, 3]
  */
 const warmUps = 4
 const turns = 5
-const longest = 120_000
+const timeoutMs = 120_000
 const pings = 2_000
 
 /** cpg-probe, which answers `receive` and `ping` with one line. */
 interface Counter {
-  readonly tell: (step: string) => void
+  readonly send: (step: string) => void
   readonly ask: (step: string) => Promise<string>
   readonly close: () => Promise<unknown>
 }
 
-function counterBeside(pid: number, probe: string): Counter {
-  const child = spawn('nsenter', beside(pid, probe, hexOf('bench')), { stdio: ['pipe', 'pipe', 'inherit'] })
+function startCounter(pid: number, probe: string): Counter {
+  const child = spawn('nsenter', nsenterArgs(pid, probe, hexOf('bench')), { stdio: ['pipe', 'pipe', 'inherit'] })
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
   const ended = once(child, 'exit')
-  const tell = (step: string): void => void child.stdin.write(`${step}\n`)
+  const send = (step: string): void => void child.stdin.write(`${step}\n`)
   return {
-    tell,
+    send,
     ask: async step => {
-      tell(step)
+      send(step)
       const { value = 'it has exited' } = await lines.next()
       if (!/^(received|round trip) /.test(value)) throw new Error(`cpg-probe: ${value}`)
       return value
@@ -59,7 +59,7 @@ function counterBeside(pid: number, probe: string): Counter {
 }
 
 /** Seconds of CPU that each of these processes used so far. */
-function used(pids: readonly number[]): number[] {
+function cpuSeconds(pids: readonly number[]): number[] {
   return pids.map(pid => {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
       .replace(/^.*\) /, '')
@@ -84,12 +84,12 @@ async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: C
   const counters: Counter[] = []
   try {
     for (const node of nodes) ring.of(node).start()
-    const wrong = await ring.settled()
-    if (wrong.length > 0) throw new Error(wrong.join('; '))
+    const differences = await ring.settled()
+    if (differences.length > 0) throw new Error(differences.join('; '))
     const pids = nodes.map(node => (ring.of(node) as RealMember | MusterMember).pid())
     const probe = compiled('cpg-probe', 'cpg', folder)
-    counters.push(...pids.map(pid => counterBeside(pid, probe)))
-    for (const one of counters) one.tell(`members:${nodes.length}`)
+    counters.push(...pids.map(pid => startCounter(pid, probe)))
+    for (const one of counters) one.send(`members:${nodes.length}`)
     await Promise.all(counters.map(one => one.ask('receive:0')))
     return await use({ kind, counters, pids })
   } finally {
@@ -111,8 +111,8 @@ async function measure(both: readonly Contender[], knet: KnetSetup | undefined):
       const what = `${senders} ${senders === 1 ? 'sender' : 'senders'}, ${bytes} bytes`
       const medians = await byTurns(both, { senders, messages, bytes })
       for (const { kind, rate, costs } of medians) {
-        const said = Number.isNaN(rate) ? `not all came in ${longest / 1000} s` : `${rate} deliveries/s`
-        process.stdout.write(`${label(kind, knet, what)} ${said.padEnd(26)} ${costs.join(', ')} us of CPU a message\n`)
+        const result = Number.isNaN(rate) ? `not all came in ${timeoutMs / 1000} s` : `${rate} deliveries/s`
+        process.stdout.write(`${label(kind, knet, what)} ${result.padEnd(26)} ${costs.join(', ')} us of CPU a message\n`)
       }
       rates.set(
         what,
@@ -129,9 +129,9 @@ async function roundTrips(both: readonly Contender[]): Promise<number[]> {
   const medians = both.map((): number[] => [])
   for (let turn = -2 * warmUps; turn < turns; turn++)
     for (const [i, { counters }] of both.entries()) {
-      const said = counters[1]?.ask(`ping:${pings}:64`)
+      const reply = counters[1]?.ask(`ping:${pings}:64`)
       await Promise.all(counters.map(one => one.ask(`receive:${pings}`)))
-      if (turn >= 0) medians[i]?.push(Number((await said)?.split(' ')[2]))
+      if (turn >= 0) medians[i]?.push(Number((await reply)?.split(' ')[2]))
     }
   return medians.map(all => all.sort((a, b) => a - b)[turns >> 1] as number)
 }
@@ -152,21 +152,21 @@ async function timed({ kind, counters, pids }: Contender, { senders, messages, b
   const each = Math.floor(messages / senders)
   const total = each * senders
   await new Promise(resolve => setTimeout(resolve, 300))
-  const [began, cpu] = [performance.now(), used(pids)]
-  for (const one of counters.slice(0, senders)) one.tell(`send:${each}:${bytes}`)
+  const [began, cpu] = [performance.now(), cpuSeconds(pids)]
+  for (const one of counters.slice(0, senders)) one.send(`send:${each}:${bytes}`)
   const all = Promise.all(counters.map(one => one.ask(`receive:${total}`)))
-  const done = await Promise.race([all, new Promise<'late'>(resolve => setTimeout(resolve, longest, 'late').unref())])
+  const done = await Promise.race([all, new Promise<'late'>(resolve => setTimeout(resolve, timeoutMs, 'late').unref())])
   const rate = done === 'late' ? Number.NaN : Math.round((1000 * total) / (performance.now() - began))
-  return { kind, rate, costs: used(pids).map((now, i) => (((now - (cpu[i] as number)) / total) * 1e6).toFixed(0)) }
+  return { kind, rate, costs: cpuSeconds(pids).map((now, i) => (((now - (cpu[i] as number)) / total) * 1e6).toFixed(0)) }
 }
 
 const label = (kind: Kind, knet: KnetSetup | undefined, what: string) =>
-  `${kind}, ${sayTransport(knet)}, ${what}`.padEnd(58)
+  `${kind}, ${describeTransport(knet)}, ${what}`.padEnd(58)
 
 /** Ends with a table that has a column for each transport. */
 async function deliveries(over: readonly (KnetSetup | undefined)[]): Promise<void> {
   const load = `load ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} processors before the run`
-  const rows = new Map([['Muster / corosync', over.map(sayTransport)]])
+  const rows = new Map([['Muster / corosync', over.map(describeTransport)]])
   for (const knet of over) {
     const rates = await withRing('corosync', knet, real => withRing('muster', knet, own => measure([real, own], knet)))
     for (const [what, [other = 0, rate = 0]] of rates) {
@@ -193,8 +193,8 @@ async function failovers(kind: Kind, knet: KnetSetup | undefined): Promise<numbe
   try {
     for (const node of nodes) ring.of(node).start()
     for (let i = 0; i < kills; i++) {
-      const wrong = await ring.settled()
-      if (wrong.length > 0) throw new Error(wrong.join('; '))
+      const differences = await ring.settled()
+      if (differences.length > 0) throw new Error(differences.join('; '))
       const victim = i % 2 === 0 ? 3 : 1
       const others = nodes.filter(node => node !== victim)
       // Somewhere within the rotation of the token.

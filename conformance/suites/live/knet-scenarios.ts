@@ -3,35 +3,35 @@ import { type Crypto, openFrame, sealer } from '../../../src/formats/knet/crypto
 import { readCapture } from '../../../src/formats/pcap.ts'
 import type { Ring } from '../../lab/ring.ts'
 import { undisturbed } from './groups.ts'
-import type { Cast, Scene } from './suite.ts'
+import type { Roles, Scenario } from './suite.ts'
 
 /** In milliseconds. For so long after a link came up, libknet notices a cut later than Totem does. */
-const lenient = 11_000
-const patience = 25_000
+const linkGraceMs = 11_000
+const timeoutMs = 25_000
 
-export const largeMessages: Scene = {
+export const largeMessages: Scenario = {
   name: 'all send messages of 60 KB',
   play: (ring, { all }) => undisturbed(ring, all, 60_000, () => linksAre(ring, ring.network.links)),
 }
 
 /** The links are cut one after the other, so the first has to carry the ring again. */
-export function linksCut(...links: readonly number[]): Scene {
+export function linksCut(...links: readonly number[]): Scenario {
   return {
     name: `link ${links.join(' and then link ')} is cut and healed without a new membership`,
     play: async (ring, { all }) => {
       const every = ring.network.links
       const found = await linksAre(ring, every)
-      await pause(lenient)
+      await pause(linkGraceMs)
       for (const link of links) found.push(...(await undisturbed(ring, all, 3_000, () => cutAndHeal(ring, link))))
       return found
     },
   }
 }
 
-export function cryptoChanged(crypto: Crypto): Scene {
+export function cryptoChanged(crypto: Crypto): Scenario {
   return {
     name: `a new key and ${crypto.cipher}/${crypto.hash} are loaded without a new membership`,
-    play: (ring, cast) => undisturbed(ring, cast.all, 3_000, () => rekey(ring, cast, crypto)),
+    play: (ring, roles) => undisturbed(ring, roles.all, 3_000, () => rekey(ring, roles, crypto)),
   }
 }
 
@@ -47,7 +47,7 @@ async function cutAndHeal(ring: Ring, link: number): Promise<string[]> {
 }
 
 /** Only corosync is told: the others have to learn of it over the ring. The wire shows whether they did. */
-async function rekey(ring: Ring, { all, real }: Cast, crypto: Crypto): Promise<string[]> {
+async function rekey(ring: Ring, { all, real }: Roles, crypto: Crypto): Promise<string[]> {
   const next = sealer(crypto, ring.rekey(crypto))
   if (!(await ring.of(real).reload())) return ['corosync refuses the reload']
   const usesIt = (node: number) =>
@@ -75,7 +75,7 @@ function linksAre(ring: Ring, up: readonly number[]): Promise<string[]> {
 }
 
 async function eventually(differences: () => Promise<string[]>): Promise<string[]> {
-  const end = Date.now() + patience
+  const end = Date.now() + timeoutMs
   for (;;) {
     const found = await differences()
     if (found.length === 0 || Date.now() > end) return found

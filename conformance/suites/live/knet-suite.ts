@@ -1,7 +1,7 @@
 import { encrypted, type KnetSetup, plain } from '../../lab/ring.ts'
 import type { SuiteResult } from '../suite.ts'
 import { cryptoChanged, largeMessages, linksCut } from './knet-scenarios.ts'
-import { fewerVotes, type Plan, playPlans, rounds, type Scene, scenes } from './suite.ts'
+import { fewerVotes, type Plan, playPlans, rounds, type Scenario, scenarios } from './suite.ts'
 
 /** corosync's default. With much less, links go down by themselves on a busy machine. */
 const token = 3_000
@@ -22,8 +22,8 @@ const nightly: readonly Plan[] = [
   plan([1, 3], [2], { ...twoLinks, mode: 'rr' }, [largeMessages, linksCut(0, 1)]),
   plan([1], [2], { cipher: 'none', hash: 'sha1', compression: 'lz4' }, [largeMessages]),
   plan([2], [1], { cipher: 'aes192', hash: 'md5', compression: 'zstd' }, [largeMessages]),
-  underFaults(plan([1, 2, 3], [4, 5], plain, scenes)),
-  underFaults(plan([3], [1, 2, 4, 5], twoLinks, scenes)),
+  underFaults(plan([1, 2, 3], [4, 5], plain, scenarios)),
+  underFaults(plan([3], [1, 2, 4, 5], twoLinks, scenarios)),
 ]
 
 /** Muster nodes in rings with real corosync over knet. MUSTER_NIGHTLY adds all link modes and the scenes of `live`. */
@@ -32,8 +32,8 @@ export function knetLive(): Promise<SuiteResult> {
   return playPlans('knet-live', plans, 'corosync-cfgtool', 'tcpdump')
 }
 
-function plan(real: readonly number[], muster: readonly number[], knet: KnetSetup, played: readonly Scene[]): Plan {
-  return { real, muster, options: { knet, token }, scenes: played, rounds: 0 }
+function plan(real: readonly number[], muster: readonly number[], knet: KnetSetup, played: readonly Scenario[]): Plan {
+  return { real, muster, options: { knet, token }, scenarios: played, rounds: 0 }
 }
 
 function underFaults(one: Plan): Plan {

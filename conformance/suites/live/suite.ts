@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
 import { missingHere } from '../../lab/namespaces.ts'
-import { Ring, type RingOptions, sayTransport } from '../../lab/ring.ts'
+import { Ring, type RingOptions, describeTransport } from '../../lab/ring.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { apart, nodeDies, ordered } from './groups.ts'
 import { viewGroup, viewsEvict, viewsOutlive } from './views.ts'
@@ -15,15 +15,15 @@ export interface Plan {
   readonly real: readonly number[]
   readonly muster: readonly number[]
   readonly options: RingOptions
-  readonly scenes: readonly Scene[]
+  readonly scenarios: readonly Scenario[]
   readonly rounds: number
 }
-export interface Scene {
+export interface Scenario {
   readonly name: string
-  readonly play: (ring: Ring, cast: Cast) => Promise<string[]>
+  readonly play: (ring: Ring, roles: Roles) => Promise<string[]>
 }
 /** Which nodes are what, so that one scene fits both rings. */
-export interface Cast {
+export interface Roles {
   readonly all: readonly number[]
   readonly real: number
   readonly muster: number
@@ -63,7 +63,7 @@ async function loses(ring: Ring, probability: number): Promise<string[]> {
 }
 
 /** An operator lowers the expected votes at corosync while a Muster node is away; it learns of them when it is back. */
-async function expectsFewer(ring: Ring, { all, real, muster }: Cast): Promise<string[]> {
+async function expectsFewer(ring: Ring, { all, real, muster }: Roles): Promise<string[]> {
   const member = ring.of(real)
   ring.of(muster).signal('SIGTERM')
   await ring.of(muster).gone()
@@ -73,14 +73,14 @@ async function expectsFewer(ring: Ring, { all, real, muster }: Cast): Promise<st
   await pause(500)
   const lowered = await ring.settled()
   const seen = await ring.of(all.find(node => !ring.of(node).real && node !== muster) ?? real).see()
-  const told = seen?.expected === all.length - 1 ? [] : [`${seen?.expected} votes are expected, not ${all.length - 1}`]
+  const propagated = seen?.expected === all.length - 1 ? [] : [`${seen?.expected} votes are expected, not ${all.length - 1}`]
   ring.of(muster).start()
-  return [...found, ...refused, ...taken, ...lowered, ...told, ...(await ring.settled())]
+  return [...found, ...refused, ...taken, ...lowered, ...propagated, ...(await ring.settled())]
 }
 
-export const fewerVotes: Scene = { name: 'an operator expects fewer votes', play: expectsFewer }
+export const fewerVotes: Scenario = { name: 'an operator expects fewer votes', play: expectsFewer }
 
-export const scenes: readonly Scene[] = [
+export const scenarios: readonly Scenario[] = [
   { name: 'a Muster node leaves and returns', play: (ring, { muster }) => leaves(ring, muster, 'SIGTERM') },
   { name: 'corosync leaves and returns', play: (ring, { real }) => leaves(ring, real, 'SIGTERM') },
   { name: 'a Muster node is killed and returns', play: (ring, { muster }) => leaves(ring, muster, 'SIGKILL') },
@@ -139,10 +139,10 @@ export function live(): Promise<SuiteResult> {
   const { MUSTER_NIGHTLY, MUSTER_ROUNDS, MUSTER_SCENES, MUSTER_RINGS } = process.env
   const whole = MUSTER_NIGHTLY || MUSTER_ROUNDS || MUSTER_SCENES || MUSTER_RINGS
   // On every change each scene is played on one ring. Neighbours are alike, so both rings meet nearly every kind of fault.
-  const share = (ring: number) => scenes.filter((_, i) => whole || i % 2 === ring)
+  const share = (ring: number) => scenarios.filter((_, i) => whole || i % 2 === ring)
   return playPlans('live', [
-    { real: [1, 2, 3], muster: [4, 5], options: {}, scenes: share(1), rounds },
-    { real: [3], muster: [1, 2, 4, 5], options: {}, scenes: share(0), rounds },
+    { real: [1, 2, 3], muster: [4, 5], options: {}, scenarios: share(1), rounds },
+    { real: [3], muster: [1, 2, 4, 5], options: {}, scenarios: share(0), rounds },
   ])
 }
 
@@ -168,25 +168,25 @@ export async function playPlans(
 }
 
 function nameOf({ real, muster, options }: Plan): string {
-  return `${real.length} corosync and ${muster.length} Muster over ${sayTransport(options.knet)}`
+  return `${real.length} corosync and ${muster.length} Muster over ${describeTransport(options.knet)}`
 }
 
 async function playRing(plan: Plan) {
   const { real, muster, options } = plan
-  const name = (scene: string) => `${nameOf(plan)}: ${scene}`
+  const name = (scenario: string) => `${nameOf(plan)}: ${scenario}`
   const failures: { name: string; lines: string[] }[] = []
   const ring = new Ring(real, muster, { ...options, views: viewGroup })
   const all = [...real, ...muster].sort((a, b) => a - b)
-  const cast: Cast = {
+  const roles: Roles = {
     ...{ all, real: real.at(-1) as number, muster: muster.at(-1) as number, musters: muster },
     first: all[0] as number,
   }
   let played = 0
-  const note = (scene: string, lines: readonly string[]) => {
+  const note = (scenario: string, lines: readonly string[]) => {
     played++
     const found = [...lines, ...ring.complaints(new Set(all))]
-    if (found.length > 0) failures.push({ name: name(scene), lines: found.slice(0, 12) })
-    if (process.env.MUSTER_VERBOSE) process.stderr.write(`${found.length > 0 ? 'DIFFERS' : 'ok     '} ${name(scene)}\n`)
+    if (found.length > 0) failures.push({ name: name(scenario), lines: found.slice(0, 12) })
+    if (process.env.MUSTER_VERBOSE) process.stderr.write(`${found.length > 0 ? 'DIFFERS' : 'ok     '} ${name(scenario)}\n`)
     return found.length === 0
   }
   try {
@@ -195,8 +195,8 @@ async function playRing(plan: Plan) {
       await pause(200)
     }
     if (!note('they boot', await ring.settled())) return { failures, played, looks: ring.looks }
-    for (const scene of plan.scenes.filter(one => one.name.includes(process.env.MUSTER_SCENES ?? '')))
-      if (!note(scene.name, await scene.play(ring, cast))) return { failures, played, looks: ring.looks }
+    for (const scenario of plan.scenarios.filter(one => one.name.includes(process.env.MUSTER_SCENES ?? '')))
+      if (!note(scenario.name, await scenario.play(ring, roles))) return { failures, played, looks: ring.looks }
     const chance = random(seed)
     for (let round = 1; round <= plan.rounds; round++)
       if (!note(`random round ${round} of seed ${seed}`, await randomRound(ring, all, chance))) break

@@ -7,49 +7,49 @@ import type { Ring } from '../../lab/ring.ts'
 export const viewGroup = 'db'
 
 /** How long processes may take until they were told what is waited for, in milliseconds. */
-const patience = 30_000
+const timeoutMs = 30_000
 
-interface Person {
+interface ViewMember {
   readonly node: number
   readonly client: ViewsClient
   readonly events: ViewsEvent[]
 }
 
-async function gather(ring: Ring, nodes: readonly number[]): Promise<Person[]> {
-  const people: Person[] = []
+async function joinClients(ring: Ring, nodes: readonly number[]): Promise<ViewMember[]> {
+  const clients: ViewMember[] = []
   for (const node of nodes) {
     const events: ViewsEvent[] = []
     const socket = (ring.of(node) as MusterMember).socket()
     const client = await connectViews({ socket, onEvent: event => events.push(event) })
     await client.join(viewGroup)
-    people.push({ node, client, events })
+    clients.push({ node, client, events })
   }
-  return people
+  return clients
 }
 
 /** The last word on its membership. */
-function standing({ events }: Person): string {
+function membershipOf({ events }: ViewMember): string {
   const last = events.findLast(one => ['view', 'blocked', 'evicted'].includes(one.event))
   if (last?.event === 'view') return `view of ${last.members.map(one => one.node).join(' ')}`
   return last?.event === 'blocked' || last?.event === 'evicted' ? `${last.event}: ${last.reason}` : 'nothing'
 }
 
 /** Waits until each of them has this standing; else who has another. */
-async function all(people: readonly Person[], expected: string): Promise<string[]> {
-  const end = Date.now() + patience
-  while (Date.now() < end && people.some(one => standing(one) !== expected)) await pause(20)
-  return people
-    .filter(one => standing(one) !== expected)
-    .map(one => `node ${one.node} has ${standing(one)}, not ${expected}`)
+async function awaitMembership(clients: readonly ViewMember[], expected: string): Promise<string[]> {
+  const end = Date.now() + timeoutMs
+  while (Date.now() < end && clients.some(one => membershipOf(one) !== expected)) await pause(20)
+  return clients
+    .filter(one => membershipOf(one) !== expected)
+    .map(one => `node ${one.node} has ${membershipOf(one)}, not ${expected}`)
 }
 
-const viewOf = (people: readonly Person[]) => `view of ${people.map(one => one.node).join(' ')}`
+const viewOf = (clients: readonly ViewMember[]) => `view of ${clients.map(one => one.node).join(' ')}`
 
 /** Everybody says numbered messages, every tenth of them large. */
-async function talk(people: readonly Person[], about: string, count: number): Promise<void> {
+async function sendNumbered(clients: readonly ViewMember[], tag: string, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
-    for (const one of people) {
-      const text = `${about} ${one.node} ${i}`
+    for (const one of clients) {
+      const text = `${tag} ${one.node} ${i}`
       one.client.send(Buffer.from(text.padEnd(i % 10 === 9 ? 20_000 : 0, ' .'))).catch(() => undefined)
     }
     await pause(10)
@@ -57,28 +57,28 @@ async function talk(people: readonly Person[], about: string, count: number): Pr
 }
 
 /** What was heard in each view, by its name. */
-function byView({ events }: Person): Map<string, string[]> {
-  const heard = new Map<string, string[]>()
+function byView({ events }: ViewMember): Map<string, string[]> {
+  const received = new Map<string, string[]>()
   for (const one of events)
-    if (one.event === 'view') heard.set(`${one.view.lineage} ${one.view.generation}`, [])
+    if (one.event === 'view') received.set(`${one.view.lineage} ${one.view.generation}`, [])
     else if (one.event === 'message')
-      heard
+      received
         .get(`${one.view.lineage} ${one.view.generation}`)
         ?.push(`${one.node}: ${Buffer.from(one.body).toString('utf8')}`)
-  return heard
+  return received
 }
 
 /** Members of one view that went on to the same next one have heard the same in it; the last is still open. */
-function differences(people: readonly Person[]): string[] {
-  const seen = new Map<string, { readonly node: number; readonly said: string }>()
-  return people.flatMap(one => {
+function differences(clients: readonly ViewMember[]): string[] {
+  const seen = new Map<string, { readonly node: number; readonly messages: string }>()
+  return clients.flatMap(one => {
     const views = [...byView(one)]
-    return views.slice(0, -1).flatMap(([name, heard], i) => {
+    return views.slice(0, -1).flatMap(([name, received], i) => {
       const step = `${name}, then ${views[i + 1]?.[0]}`
-      const said = heard.join('\n')
+      const messages = received.join('\n')
       const other = seen.get(step)
-      if (other === undefined) seen.set(step, { node: one.node, said })
-      return other === undefined || other.said === said
+      if (other === undefined) seen.set(step, { node: one.node, messages })
+      return other === undefined || other.messages === messages
         ? []
         : [`in view ${step}: nodes ${other.node} and ${one.node} heard different things`]
     })
@@ -86,70 +86,70 @@ function differences(people: readonly Person[]): string[] {
 }
 
 /** Who of these has not heard all of it, its own included. */
-async function heardAll(people: readonly Person[], about: string, count: number): Promise<string[]> {
-  const heard = (one: Person) => [...byView(one).values()].flat().filter(said => said.includes(` ${about} `)).length
-  const end = Date.now() + patience
-  while (Date.now() < end && people.some(one => heard(one) < count)) await pause(20)
-  return people.filter(one => heard(one) !== count).map(one => `node ${one.node} heard ${heard(one)} of ${count}`)
+async function receivedAll(clients: readonly ViewMember[], tag: string, count: number): Promise<string[]> {
+  const received = (one: ViewMember) => [...byView(one).values()].flat().filter(text => text.includes(` ${tag} `)).length
+  const end = Date.now() + timeoutMs
+  while (Date.now() < end && clients.some(one => received(one) < count)) await pause(20)
+  return clients.filter(one => received(one) !== count).map(one => `node ${one.node} heard ${received(one)} of ${count}`)
 }
 
-async function close(people: readonly Person[]): Promise<void> {
-  await Promise.all(people.map(one => one.client.close()))
+async function close(clients: readonly ViewMember[]): Promise<void> {
+  await Promise.all(clients.map(one => one.client.close()))
 }
 
 /** Messages in a view, whose ring then changes: corosync is killed and comes back. */
 export async function viewsOutlive(ring: Ring, nodes: readonly number[], real: number): Promise<string[]> {
-  const people = await gather(ring, nodes)
+  const clients = await joinClients(ring, nodes)
   try {
-    const together = await all(people, viewOf(people))
+    const together = await awaitMembership(clients, viewOf(clients))
     if (together.length > 0) return together
-    const talking = talk(people, 'on', 100)
+    const sending = sendNumbered(clients, 'on', 100)
     await pause(200)
     ring.of(real).signal('SIGKILL')
     await ring.of(real).gone()
-    await talking
-    const heard = await heardAll(people, 'on', 100 * people.length)
+    await sending
+    const received = await receivedAll(clients, 'on', 100 * clients.length)
     ring.of(real).start()
     const settled = await ring.settled()
-    return [...heard, ...settled, ...(await all(people, viewOf(people))), ...differences(people)]
+    return [...received, ...settled, ...(await awaitMembership(clients, viewOf(clients))), ...differences(clients)]
   } finally {
-    await close(people)
+    await close(clients)
     if (!ring.of(real).up()) ring.of(real).start()
   }
 }
 
 /** A Muster node is cut off and comes back with its state: it is evicted, and begins anew. */
 export async function viewsEvict(ring: Ring, nodes: readonly number[]): Promise<string[]> {
-  const people = await gather(ring, nodes)
-  const last = people.at(-1) as Person
-  const rest = people.slice(0, -1)
-  const most = 2 * rest.length > people.length
+  const clients = await joinClients(ring, nodes)
+  const last = clients.at(-1) as ViewMember
+  const rest = clients.slice(0, -1)
+  const majority = 2 * rest.length > clients.length
   try {
-    const together = await all(people, viewOf(people))
+    const together = await awaitMembership(clients, viewOf(clients))
     if (together.length > 0) return together
-    const talking = talk(people, 'on', 200)
+    const sending = sendNumbered(clients, 'on', 200)
     await pause(500)
     ring.split(
       [last.node],
       [...ring.members.keys()].filter(node => node !== last.node),
     )
-    const found = await all([last], 'blocked: no-quorum')
-    found.push(...(await all(rest, most ? viewOf(rest) : 'blocked: no-quorum')))
-    await talking
+    const found = await awaitMembership([last], 'blocked: no-quorum')
+    found.push(...(await awaitMembership(rest, majority ? viewOf(rest) : 'blocked: no-quorum')))
+    await sending
     ring.heal()
-    if (!most) {
-      found.push(...(await all(people, 'blocked: several-dirty')))
+    if (!majority) {
+      found.push(...(await awaitMembership(clients, 'blocked: several-dirty')))
       await rest[0]?.client.name(rest[0].node)
     }
-    found.push(...(await all([last], most ? 'evicted: behind' : 'evicted: not-named')))
-    found.push(...(await all(rest, viewOf(rest))))
+    found.push(...(await awaitMembership([last], majority ? 'evicted: behind' : 'evicted: not-named')))
+    found.push(...(await awaitMembership(rest, viewOf(rest))))
     await last.client.join(viewGroup)
-    found.push(...(await all(people, viewOf(people))))
-    await talk(people, 'end', 20)
-    found.push(...(await heardAll(people, 'end', 20 * people.length)))
-    return [...found, ...differences(people), ...(await ring.settled())]
+    found.push(...(await awaitMembership(clients, viewOf(clients))))
+    await sendNumbered(clients, 'end', 20)
+    found.push(...(await receivedAll(clients, 'end', 20 * clients.length)))
+    return [...found, ...differences(clients), ...(await ring.settled())]
   } finally {
     ring.heal()
-    await close(people)
+    await close(clients)
   }
 }

@@ -1,10 +1,10 @@
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import { differences, type Seen } from '../quorum/scenario.ts'
 import { Prediction, slack } from './predict.ts'
-import type { Played } from './record.ts'
+import type { Recording } from './record.ts'
 
 /** Where real nodes and the reducers part; empty lists when they do not. */
-export interface Judged {
+export interface Comparison {
   /** Single comparisons. */
   readonly looks: number
   /** Turns in which nodes spoke, and those in which others had been heard before. */
@@ -12,17 +12,17 @@ export interface Judged {
   readonly late: number
   /** Of rings: see `Prediction`. */
   readonly rings: number
-  readonly parted: number
-  readonly timed: number
-  readonly swayed: number
-  readonly outside: readonly string[]
+  readonly orderDependent: number
+  readonly exhaustive: number
+  readonly lateDependent: number
+  readonly unexplained: readonly string[]
   /** What was heard or answered, and nobody can have said so. */
-  readonly wrong: readonly string[]
+  readonly violations: readonly string[]
   /** The first look at which a node shows something else. */
-  readonly first?: Differs
+  readonly first?: Mismatch
 }
 
-export interface Differs {
+export interface Mismatch {
   readonly step: number
   readonly rows: readonly {
     readonly node: NodeId
@@ -33,40 +33,40 @@ export interface Differs {
 }
 
 /** Plays what the ring did through the reducers. Where a timer was due just then, it may have fired before or after. */
-export function judge(played: Played, machine: AnyMachine): Judged {
-  const early = judgeWith(played, machine, 0)
-  if (agrees(early.judged) || !early.ambiguous) return early.judged
-  const late = judgeWith(played, machine, slack)
-  return agrees(late.judged) ? late.judged : early.judged
+export function compare(recording: Recording, machine: AnyMachine): Comparison {
+  const early = compareWith(recording, machine, 0)
+  if (agrees(early.comparison) || !early.ambiguous) return early.comparison
+  const late = compareWith(recording, machine, slack)
+  return agrees(late.comparison) ? late.comparison : early.comparison
 }
 
-export function agrees({ wrong, first }: Judged): boolean {
-  return wrong.length === 0 && !first
+export function agrees({ violations, first }: Comparison): boolean {
+  return violations.length === 0 && !first
 }
 
-function judgeWith(
-  played: Played,
+function compareWith(
+  recording: Recording,
   machine: AnyMachine,
   late: number,
-): { readonly judged: Judged; readonly ambiguous: boolean } {
-  const prediction = new Prediction(played, machine, late)
+): { readonly comparison: Comparison; readonly ambiguous: boolean } {
+  const prediction = new Prediction(recording, machine, late)
   let looks = 0
-  let first: Differs | undefined
-  for (const { step, rows } of played.looks) {
+  let first: Mismatch | undefined
+  for (const { step, rows } of recording.snapshots) {
     const both = rows.map(({ node, at, seen }) => {
       const model = prediction.at(at, node)
       looks++
-      return { node, real: seen, model, fields: fieldsOf(seen, model) }
+      return { node, real: seen, model, fields: differingFields(seen, model) }
     })
     if (!first && both.some(one => one.fields.length > 0)) first = { step, rows: both }
   }
-  const { ambiguous, wrong, turns, late: spoken, rings, parted, timed, swayed, outside } = prediction
-  const counts = { looks: looks + prediction.looks, turns, late: spoken, rings, parted, timed, swayed }
-  const judged = { ...counts, outside, wrong, ...(first && { first }) }
-  return { ambiguous, judged }
+  const { ambiguous, violations, turns, rings, orderDependent, exhaustive, lateDependent, unexplained } = prediction
+  const counts = { turns, late: prediction.late, rings, orderDependent, exhaustive, lateDependent }
+  const comparison = { looks: looks + prediction.looks, ...counts, unexplained, violations, ...(first && { first }) }
+  return { ambiguous, comparison }
 }
 
-function fieldsOf(real: Seen | undefined, model: Seen | undefined): string[] {
+function differingFields(real: Seen | undefined, model: Seen | undefined): string[] {
   if (real && model) return differences(real, model).map(one => one.field)
   return real || model ? ['up'] : []
 }

@@ -1,26 +1,26 @@
 import type { Seen } from '../quorum/scenario.ts'
-import type { Drawn, Setup, Step } from './generate.ts'
-import type { Differs, Judged } from './compare.ts'
+import type { Scenario, Setup, Step } from './generate.ts'
+import type { Mismatch, Comparison } from './compare.ts'
 
 /** A scenario as an operator would tell it, up to a step (from 0). */
-export function sayDrawn({ nodes, muster, setup, steps }: Drawn, upTo: number): string[] {
+export function formatScenario({ nodes, muster, setup, steps }: Scenario, upTo: number): string[] {
   const what = muster.length === 0 ? 'all corosync' : `Muster on ${muster.join(', ')}, corosync on the others`
   return [
-    `${nodes.length} nodes, ${what}; ${saySetup(setup)}`,
-    ...steps.slice(0, upTo + 1).map((step, i) => `${i + 1}. ${sayStep(step)}${sayHurry(step)}`),
+    `${nodes.length} nodes, ${what}; ${formatSetup(setup)}`,
+    ...steps.slice(0, upTo + 1).map((step, i) => `${i + 1}. ${formatStep(step)}${formatDelay(step)}`),
   ]
 }
 
-function saySetup({ votes, quorum }: Setup): string {
+function formatSetup({ votes, quorum }: Setup): string {
   const weights = [...votes].map(([node, own]) => `node ${node} has ${own}`)
   return [quorum.join(', ') || 'no options', weights.length > 0 ? `votes: ${weights.join(', ')}` : []].flat().join('; ')
 }
 
-function sayHurry({ hurry }: Step): string {
-  return hurry === undefined ? '' : `; ${hurry} ms later`
+function formatDelay({ nextAfterMs }: Step): string {
+  return nextAfterMs === undefined ? '' : `; ${nextAfterMs} ms later`
 }
 
-function sayStep(step: Step): string {
+function formatStep(step: Step): string {
   switch (step.kind) {
     case 'cut':
       return `the network is cut: ${step.groups.map(group => `{${group.join(', ')}}`).join(' | ')}`
@@ -33,7 +33,7 @@ function sayStep(step: Step): string {
     case 'leave':
       return `node ${step.node} leaves in good order`
     case 'reload':
-      return `at node ${step.at} and those it reaches corosync.conf is read again: ${saySetup(step.setup)}`
+      return `at node ${step.at} and those it reaches corosync.conf is read again: ${formatSetup(step.setup)}`
     case 'expect':
       return `at node ${step.at}: corosync-quorumtool -e ${step.votes}`
     case 'revote':
@@ -44,17 +44,17 @@ function sayStep(step: Step): string {
 }
 
 /** What differs, with the scenario that led there. */
-export function sayJudged(drawn: Drawn, { wrong, first }: Judged): string[] {
-  const last = first?.step ?? drawn.steps.length - 1
-  return [...sayDrawn(drawn, last), ...(first ? sayTable(drawn, first) : []), ...wrong.slice(0, 4)]
+export function formatComparison(scenario: Scenario, { violations, first }: Comparison): string[] {
+  const last = first?.step ?? scenario.steps.length - 1
+  return [...formatScenario(scenario, last), ...(first ? formatTable(scenario, first) : []), ...violations.slice(0, 4)]
 }
 
 const columns = ['members', 'quorate', 'expected', 'highest', 'total', 'quorum', 'flags'] as const
 
 /** A line for each node; where the two sides differ, `what it shows ≠ what the reducer shows`. */
-function sayTable(drawn: Drawn, { rows }: Differs): string[] {
+function formatTable(scenario: Scenario, { rows }: Mismatch): string[] {
   const cells = rows.map(({ node, real, model, fields }) => [
-    `node ${node}${drawn.muster.includes(node) ? ' (Muster)' : ''}`,
+    `node ${node}${scenario.muster.includes(node) ? ' (Muster)' : ''}`,
     ...columns.map(column => {
       if (!real && !model) return 'down'
       const same = !fields.includes(column) && !fields.includes('up')

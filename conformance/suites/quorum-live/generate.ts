@@ -2,7 +2,7 @@ import type { Random } from '../../../src/core/random.ts'
 import type { Setup as RingSetup } from '../../lab/ring.ts'
 
 /** A cluster, its options, and what is done to it. */
-export interface Drawn {
+export interface Scenario {
   /** Ascending from 1; `muster`: those that are no corosync. */
   readonly nodes: readonly number[]
   readonly muster: readonly number[]
@@ -15,7 +15,7 @@ export interface Drawn {
 export type Setup = Required<RingSetup>
 
 /** With `hurry` the next step follows so many milliseconds later, whatever the rings are like by then. */
-export type Step = { readonly hurry?: number } /** Only nodes of one group reach each other. */ & (
+export type Step = { readonly nextAfterMs?: number } /** Only nodes of one group reach each other. */ & (
   | { readonly kind: 'cut'; readonly groups: readonly (readonly number[])[] }
   | { readonly kind: 'heal' }
   | { readonly kind: 'start'; readonly nodes: readonly number[] }
@@ -30,35 +30,35 @@ export type Step = { readonly hurry?: number } /** Only nodes of one group reach
 )
 
 /** last_man_standing_window of every scenario, in milliseconds. */
-export const window = 1500
+export const lmsWindow = 1500
 
-const mostNodes = 7
-const mostSteps = 8
+const maxNodes = 7
+const maxSteps = 8
 
 /** A scenario; the same stream, the same one. `mixed`: some of its nodes are Muster's, and at least one is corosync. */
-export function draw(chance: Random, mixed: boolean): Drawn {
-  const size = chance.pick([2, 3, 3, 4, 4, 5, 5, 6, mostNodes])
+export function generateScenario(chance: Random, mixed: boolean): Scenario {
+  const size = chance.pick([2, 3, 3, 4, 4, 5, 5, 6, maxNodes])
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
   const muster = mixed ? shuffled(chance, nodes).slice(0, chance.between(1, size - 1)) : []
-  const setup = drawSetup(chance, nodes)
-  const play = new Play(chance, nodes, setup)
-  const steps: Step[] = play.boot()
-  for (let left = chance.between(2, mostSteps) - steps.length; left > 0; left--) steps.push(play.step())
-  return { nodes, muster: muster.sort((a, b) => a - b), setup, steps: hurried(chance, steps) }
+  const setup = randomSetup(chance, nodes)
+  const generator = new StepGenerator(chance, nodes, setup)
+  const steps: Step[] = generator.boot()
+  for (let left = chance.between(2, maxSteps) - steps.length; left > 0; left--) steps.push(generator.step())
+  return { nodes, muster: muster.sort((a, b) => a - b), setup, steps: withOverlaps(chance, steps) }
 }
 
 /** Now and then the network changes before the last change has been taken in. Operators wait until it has. */
-function hurried(chance: Random, steps: readonly Step[]): Step[] {
-  const patient = ['reload', 'expect', 'revote', 'release']
+function withOverlaps(chance: Random, steps: readonly Step[]): Step[] {
+  const operatorSteps = ['reload', 'expect', 'revote', 'release']
   return steps.map((step, i) => {
     const next = steps[i + 1]
-    const able = next && !patient.includes(step.kind) && !patient.includes(next.kind)
-    return able && chance.chance(0.25) ? { ...step, hurry: chance.between(0, 1500) } : step
+    const mayOverlap = next && !operatorSteps.includes(step.kind) && !operatorSteps.includes(next.kind)
+    return mayOverlap && chance.chance(0.25) ? { ...step, nextAfterMs: chance.between(0, 1500) } : step
   })
 }
 
-function drawSetup(chance: Random, nodes: readonly number[]): Setup {
-  const votes = chance.chance(0.7) ? new Map<number, number>() : drawVotes(chance, nodes)
+function randomSetup(chance: Random, nodes: readonly number[]): Setup {
+  const votes = chance.chance(0.7) ? new Map<number, number>() : randomVotes(chance, nodes)
   const sum = nodes.reduce((all, node) => all + (votes.get(node) ?? 1), 0)
   const quorum: string[] = []
   const option = (probability: number, line: () => string) => {
@@ -67,7 +67,7 @@ function drawSetup(chance: Random, nodes: readonly number[]): Setup {
   option(nodes.length === 2 ? 0.6 : 0.1, () => 'two_node: 1')
   option(0.55, () => `wait_for_all: ${chance.chance(0.7) ? 1 : 0}`)
   option(0.25, () => `last_man_standing: 1`)
-  if (quorum.includes('last_man_standing: 1')) quorum.push(`last_man_standing_window: ${window}`)
+  if (quorum.includes('last_man_standing: 1')) quorum.push(`last_man_standing_window: ${lmsWindow}`)
   option(0.4, () => 'auto_tie_breaker: 1')
   if (quorum.includes('auto_tie_breaker: 1'))
     option(0.7, () => {
@@ -81,14 +81,14 @@ function drawSetup(chance: Random, nodes: readonly number[]): Setup {
 }
 
 /** Some with a weight, some with none; seldom so many that eight bits do not hold the quorum. */
-function drawVotes(chance: Random, nodes: readonly number[]): ReadonlyMap<number, number> {
+function randomVotes(chance: Random, nodes: readonly number[]): ReadonlyMap<number, number> {
   if (chance.chance(0.1)) return new Map(nodes.map(node => [node, 150]))
   const votes = new Map(nodes.map(node => [node, chance.pick([0, 1, 1, 1, 2, 3])]))
   return [...votes.values()].some(one => one > 0) ? votes : new Map()
 }
 
 /** What is up and who reaches whom on the way, so that each step has something to do. */
-class Play {
+class StepGenerator {
   readonly #chance: Random
   readonly #nodes: readonly number[]
   readonly #up = new Set<number>()

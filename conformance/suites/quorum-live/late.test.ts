@@ -7,7 +7,7 @@ import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
 import { thorough, usually } from '../../../src/testing/random.ts'
 import { votequorumNode } from '../quorum/play.ts'
-import { endsOf, firedEndsOf, promptEndsOf, servicedEndsOf } from './orders.ts'
+import { outcomesOf, outcomesWithTimers, promptOutcomesOf, outcomesWithServices } from './orders.ts'
 
 /**
  * In corosync a member may speak when it has heard others already, and so it may in the worlds of views that configurations are explored
@@ -19,7 +19,7 @@ if (!program) throw new Error('the shipped specs have errors')
 const machine = (await linkMachines(program))('Votequorum')
 
 interface Member {
-  readonly alone: Node
+  readonly modelNode: Node
   readonly serviced: Node
   state: NodeState
 }
@@ -77,10 +77,10 @@ function membersOf({ votes, options: quorum }: Cluster): Member[] | undefined {
   const { conf } = readCorosyncConf(text, 'test.conf')
   if (!conf) return undefined
   const made = votes.map((_, i) => {
-    const [alone, serviced] = (['InTurn', 'Synchronised'] as const).map(speaking =>
+    const [modelNode, serviced] = (['InTurn', 'Synchronised'] as const).map(speaking =>
       votequorumNode(conf, machine, i + 1, speaking),
     )
-    return alone && serviced ? { alone, serviced, state: booted(alone) } : undefined
+    return modelNode && serviced ? { modelNode, serviced, state: booted(modelNode) } : undefined
   })
   return made.some(one => one === undefined) ? undefined : (made as Member[])
 }
@@ -90,50 +90,50 @@ function booted(node: Node, before?: NodeState): NodeState {
 }
 
 function take(member: Member, signal: Readonly<Record<string, unknown>> & { readonly kind: string }): Named[] {
-  const made = nodeStep(member.alone, member.state, { kind: 'signal', signal: rec(signal) as Named })
+  const made = nodeStep(member.modelNode, member.state, { kind: 'signal', signal: rec(signal) as Named })
   member.state = made.state
   return made.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
 }
 
-type Ends = ReadonlySet<string>
+type Outcomes = ReadonlySet<string>
 
 /** Plays a cluster round by round; told of every ring before it forms: what it may come to, with members that speak first, and late. */
-function play(one: Cluster, ring: (first: Ends, late: Ends, fired: Ends, serviced: Ends) => void): void {
+function play(one: Cluster, ring: (first: Outcomes, late: Outcomes, fired: Outcomes, serviced: Outcomes) => void): void {
   const all = membersOf(one)
   for (const { boots, fires, places, size } of all ? one.rounds : []) {
     for (const [i, member] of (all ?? []).entries()) {
-      if (boots[i]) member.state = booted(member.alone, member.state)
+      if (boots[i]) member.state = booted(member.modelNode, member.state)
       const [timer] = member.state[0]?.armed ?? []
       if (timer && fires[i])
-        member.state = nodeStep(member.alone, member.state, { kind: 'timer', timer }, { machine: 0 }).state
+        member.state = nodeStep(member.modelNode, member.state, { kind: 'timer', timer }, { machine: 0 }).state
     }
     const order = places.flatMap(place => all?.[place] ?? []).slice(0, size)
-    const members = [...order].sort((a, b) => a.alone.self - b.alone.self)
-    const came = (node: (member: Member) => Node) => members.map(by => ({ node: node(by), state: by.state }))
-    const alone = came(by => by.alone)
-    const [first, late, fired] = [promptEndsOf(alone), endsOf(alone), firedEndsOf(alone)]
-    const serviced = servicedEndsOf(came(by => by.serviced))
+    const members = [...order].sort((a, b) => a.modelNode.self - b.modelNode.self)
+    const atInstall = (node: (member: Member) => Node) => members.map(by => ({ node: node(by), state: by.state }))
+    const modelNode = atInstall(by => by.modelNode)
+    const [first, late, fired] = [promptOutcomesOf(modelNode), outcomesOf(modelNode), outcomesWithTimers(modelNode)]
+    const serviced = outcomesWithServices(atInstall(by => by.serviced))
     if (first && late && fired && serviced && members.length > 0) ring(first, late, fired, serviced)
     formed(members, order)
   }
 }
 
 function formed(members: readonly Member[], order: readonly Member[]): void {
-  const ids = members.map(by => by.alone.self)
+  const ids = members.map(by => by.modelNode.self)
   const ring = rec({ rep: ids[0] ?? 0, seq: 0 })
-  const said = order.flatMap(by =>
+  const sent = order.flatMap(by =>
     [{ kind: 'Regular', ring, members: setOf(ids) }, { kind: 'Speak' }]
       .flatMap(signal => take(by, signal))
       .flatMap(signal =>
         signal.kind === 'Multicast' ? [{ from: by, payload: (signal as Named & { payload: Named }).payload }] : [],
       ),
   )
-  for (const { from, payload } of said)
-    for (const by of members) take(by, { kind: 'Deliver', payload, from: from.alone.self })
+  for (const { from, payload } of sent)
+    for (const by of members) take(by, { kind: 'Deliver', payload, from: from.modelNode.self })
 }
 
-const lost = (first: ReadonlySet<string>, late: ReadonlySet<string>) => [...late].filter(end => !first.has(end))
-const disagree = (end: string) => new Set(end.split(' | ').map(one => /not quorate|quorate/.exec(one)?.[0])).size > 1
+const lost = (first: ReadonlySet<string>, late: ReadonlySet<string>) => [...late].filter(outcome => !first.has(outcome))
+const disagree = (outcome: string) => new Set(outcome.split(' | ').map(one => /not quorate|quorate/.exec(one)?.[0])).size > 1
 
 describe('speaking late', () => {
   it.runIf(thorough)('has every end that speaking first has', () => {
@@ -142,7 +142,7 @@ describe('speaking late', () => {
       fc.property(clusters, one => {
         play(one, (first, late) => {
           if (first.size > 1) several++
-          expect([...first].filter(end => !late.has(end))).toEqual([])
+          expect([...first].filter(outcome => !late.has(outcome))).toEqual([])
         })
       }),
       { numRuns: 150, seed: 7 },
@@ -216,7 +216,7 @@ describe('speaking late', () => {
 it('is another matter than timers that fire before all are heard, which may decide a ring as well', () => {
   let decided = 0
   const rings = (first: ReadonlySet<string>, _: unknown, fired: ReadonlySet<string>) => {
-    expect([...first].filter(end => !fired.has(end))).toEqual([])
+    expect([...first].filter(outcome => !fired.has(outcome))).toEqual([])
     if (fired.size > first.size) decided++
   }
   fc.assert(

@@ -6,138 +6,138 @@ import { see } from '../quorum/info.ts'
 import { votequorum } from '../quorum/replay-log.ts'
 
 /** A member as it was when the ring was installed. */
-export interface Comer {
+export interface RingMember {
   readonly node: Node
   readonly state: NodeState
 }
 
-interface Course {
+interface SearchState {
   readonly states: readonly NodeState[]
   /** What each has said and nobody has heard yet. */
-  readonly said: readonly (readonly unknown[])[]
+  readonly pending: readonly (readonly unknown[])[]
   /** Whose turn to speak is still to come. */
-  readonly mute: readonly boolean[]
+  readonly awaitsTurn: readonly boolean[]
 }
 
 /** More than this, and nobody waits for the rest. */
-const mostCourses = 20_000
-const mostLate = 4_000
+const maxStates = 20_000
+const maxLateStates = 4_000
 
 /**
  * What a ring of these members (`InTurn`) may come to, by the abstract membership that models are explored with: every order of what
  * they say, all of it heard by all, and of their turns to speak, which may come when others have been heard already. Each end in
  * the words of `sayEnd`. `undefined` when there are too many.
  */
-export function endsOf(comers: readonly Comer[]): ReadonlySet<string> | undefined {
-  return explored(comers, { late: true }, mostLate)
+export function outcomesOf(members: readonly RingMember[]): ReadonlySet<string> | undefined {
+  return explore(members, { late: true }, maxLateStates)
 }
 
 /** The same of members who all speak before anybody is heard: fewer ends. */
-export function promptEndsOf(comers: readonly Comer[]): ReadonlySet<string> | undefined {
-  return explored(comers, {}, mostCourses)
+export function promptOutcomesOf(members: readonly RingMember[]): ReadonlySet<string> | undefined {
+  return explore(members, {}, maxStates)
 }
 
 /** The same as `promptEndsOf` with timers that fire before all are heard; in worlds of views they wait until then. */
-export function firedEndsOf(comers: readonly Comer[]): ReadonlySet<string> | undefined {
-  return explored(comers, { fires: true }, mostCourses)
+export function outcomesWithTimers(members: readonly RingMember[]): ReadonlySet<string> | undefined {
+  return explore(members, { fires: true }, maxStates)
 }
 
 /** As `endsOf`, of members whose services have turns (`Synchronised`). */
-export function servicedEndsOf(comers: readonly Comer[]): ReadonlySet<string> | undefined {
-  return explored(comers, { late: true, serviced: true }, mostLate)
+export function outcomesWithServices(members: readonly RingMember[]): ReadonlySet<string> | undefined {
+  return explore(members, { late: true, serviced: true }, maxLateStates)
 }
 
-interface Real {
+interface Variant {
   readonly late?: boolean
   readonly fires?: boolean
   readonly serviced?: boolean
 }
 
-function explored(
-  comers: readonly Comer[],
-  { late = false, fires = false, serviced = false }: Real,
-  most: number,
+function explore(
+  members: readonly RingMember[],
+  { late = false, fires = false, serviced = false }: Variant,
+  limit: number,
 ): ReadonlySet<string> | undefined {
-  const members = comers.map(({ node }) => node.self)
-  const ring = rec({ rep: members[0] as NodeId, seq: 0 })
-  const install = signalled({ kind: 'Regular', ring, members: setOf(members) })
-  const begun = comers.map(({ node, state }) => step(node, state, install))
-  const ends = new Set<string>()
+  const ids = members.map(({ node }) => node.self)
+  const ring = rec({ rep: ids[0] as NodeId, seq: 0 })
+  const install = signalInput({ kind: 'Regular', ring, members: setOf(ids) })
+  const begun = members.map(({ node, state }) => step(node, state, install))
+  const outcomes = new Set<string>()
   const known = new Set<string>()
   const turn = serviced ? turnOfService : speak
-  let first: Course = {
-    ...{ states: begun.map(one => one.state), said: begun.map(one => one.said), mute: begun.map(() => true) },
+  let first: SearchState = {
+    ...{ states: begun.map(one => one.state), pending: begun.map(one => one.pending), awaitsTurn: begun.map(() => true) },
   }
-  for (const i of late ? [] : comers.keys()) first = spoken(comers, first, turn, i)
+  for (const i of late ? [] : members.keys()) first = afterLocalStep(members, first, turn, i)
   const open = [first]
-  for (let course = open.pop(); course; course = open.pop()) {
-    const { states, said, mute } = course
-    const words = said.map(one => one.map(word => key(word as Value)).join())
-    const name = `${states.map(one => digestOf(one)).join()} ${words.join(';')} ${mute.join()}`
+  for (let current = open.pop(); current; current = open.pop()) {
+    const { states, pending, awaitsTurn } = current
+    const payloads = pending.map(one => one.map(message => key(message as Value)).join())
+    const name = `${states.map(one => digestOf(one)).join()} ${payloads.join(';')} ${awaitsTurn.join()}`
     if (known.has(name)) continue
     known.add(name)
-    if (known.size > most) return undefined
-    if (said.every(one => one.length === 0) && !mute.includes(true)) ends.add(endOf(comers, states, serviced))
-    for (const [speaker, [payload]] of said.entries())
-      if (payload !== undefined) open.push(heard(comers, course, speaker, payload))
-    for (const [i, is] of mute.entries()) if (is) open.push(spoken(comers, course, turn, i))
+    if (known.size > limit) return undefined
+    if (pending.every(one => one.length === 0) && !awaitsTurn.includes(true)) outcomes.add(outcomeOf(members, states, serviced))
+    for (const [sender, [payload]] of pending.entries())
+      if (payload !== undefined) open.push(afterDelivery(members, current, sender, payload))
+    for (const [i, waits] of awaitsTurn.entries()) if (waits) open.push(afterLocalStep(members, current, turn, i))
     for (const [i, [of]] of fires ? states.entries() : [])
-      for (const timer of of?.armed ?? []) open.push(spoken(comers, course, { kind: 'timer', timer }, i))
+      for (const timer of of?.armed ?? []) open.push(afterLocalStep(members, current, { kind: 'timer', timer }, i))
   }
-  return ends
+  return outcomes
 }
 
-function endOf(comers: readonly Comer[], states: readonly NodeState[], serviced: boolean): string {
+function outcomeOf(members: readonly RingMember[], states: readonly NodeState[], serviced: boolean): string {
   return states
     .map((state, i) => {
-      const { node } = comers[i] as Comer
-      return sayEnd(node, serviced ? step(node, state, activate).state : state)
+      const { node } = members[i] as RingMember
+      return formatOutcome(node, serviced ? step(node, state, activate).state : state)
     })
     .join(' | ')
 }
 
-const speak = signalled({ kind: 'Speak' })
-const turnOfService = signalled({ kind: 'Turn', service: votequorum })
-const activate = signalled({ kind: 'Activate', service: votequorum })
+const speak = signalInput({ kind: 'Speak' })
+const turnOfService = signalInput({ kind: 'Turn', service: votequorum })
+const activate = signalInput({ kind: 'Activate', service: votequorum })
 
 /** One member's turn, or another step of its own. */
-function spoken(comers: readonly Comer[], { states, said, mute }: Course, input: Input, i: number): Course {
-  const made = step((comers[i] as Comer).node, states[i] as NodeState, input)
-  const words = [...(said[i] as readonly unknown[]), ...made.said]
+function afterLocalStep(members: readonly RingMember[], { states, pending, awaitsTurn }: SearchState, input: Input, i: number): SearchState {
+  const made = step((members[i] as RingMember).node, states[i] as NodeState, input)
+  const payloads = [...(pending[i] as readonly unknown[]), ...made.pending]
   return {
     states: states.with(i, made.state),
-    said: said.with(i, words),
-    mute: input.kind === 'signal' ? mute.with(i, false) : mute,
+    pending: pending.with(i, payloads),
+    awaitsTurn: input.kind === 'signal' ? awaitsTurn.with(i, false) : awaitsTurn,
   }
 }
 
 /** How a node stands, in one line. */
-export function sayEnd(node: Node, state: NodeState): string {
+export function formatOutcome(node: Node, state: NodeState): string {
   const { quorate, expected, highest, total, quorum } = see(node, state)
   return `${node.self} ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} (${highest}) votes, quorum ${quorum}`
 }
 
-function heard(comers: readonly Comer[], { states, said, mute }: Course, speaker: number, payload: unknown): Course {
-  const from = (comers[speaker] as Comer).node.self
-  const deliver = signalled({ kind: 'Deliver', payload: payload as Named, from })
-  const made = states.map((state, i) => step((comers[i] as Comer).node, state, deliver))
+function afterDelivery(members: readonly RingMember[], { states, pending, awaitsTurn }: SearchState, sender: number, payload: unknown): SearchState {
+  const from = (members[sender] as RingMember).node.self
+  const deliver = signalInput({ kind: 'Deliver', payload: payload as Named, from })
+  const made = states.map((state, i) => step((members[i] as RingMember).node, state, deliver))
   return {
     states: made.map(one => one.state),
-    said: said.map((one, i) => [...(i === speaker ? one.slice(1) : one), ...(made[i]?.said ?? [])]),
-    mute,
+    pending: pending.map((one, i) => [...(i === sender ? one.slice(1) : one), ...(made[i]?.pending ?? [])]),
+    awaitsTurn,
   }
 }
 
-function signalled(signal: Readonly<Record<string, Value>> & { readonly kind: string }): Input {
+function signalInput(signal: Readonly<Record<string, Value>> & { readonly kind: string }): Input {
   return { kind: 'signal', signal: rec(signal) }
 }
 
-function step(node: Node, state: NodeState, input: Input): { readonly state: NodeState; readonly said: unknown[] } {
+function step(node: Node, state: NodeState, input: Input): { readonly state: NodeState; readonly pending: unknown[] } {
   const made = nodeStep(node, state, input, input.kind === 'timer' ? { machine: 0 } : {})
-  const said = made.effects.flatMap(({ effect }) =>
+  const pending = made.effects.flatMap(({ effect }) =>
     effect.kind === 'emit' && effect.signal.kind === 'Multicast'
       ? [(effect.signal as Named & { payload: unknown }).payload]
       : [],
   )
-  return { state: made.state, said }
+  return { state: made.state, pending }
 }

@@ -8,26 +8,26 @@ import { type MusterMember, RealMember } from '../../lab/members.ts'
 import { encrypted, Ring, type Setup } from '../../lab/ring.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import type { Seen } from '../quorum/scenario.ts'
-import { type Drawn, type Step, window } from './generate.ts'
-import type { Ran } from './predict.ts'
+import { type Scenario, type Step, lmsWindow } from './generate.ts'
+import type { History } from './predict.ts'
 import { type Entry, streamOfLog, streamOfTrace } from './stream.ts'
 
 /** MUSTER_TRANSPORT=knet plays the scenarios over knet, whose links need a longer token timeout to stay up. */
 export const knet = process.env.MUSTER_TRANSPORT === 'knet' ? encrypted : undefined
 /** How long no ring may form before nodes are looked at; and the token timeout, both in milliseconds. */
-const still = 500
+const quietMs = 500
 const token = knet ? 1_500 : 500
 
 /** What every node showed after one step; `undefined` does not run. */
-export interface Look {
+export interface Snapshot {
   /** Of the scenario, from 0. */
   readonly step: number
   readonly rows: readonly { readonly node: NodeId; readonly at: number; readonly seen: Seen | undefined }[]
 }
 
 /** A scenario as it went on real nodes. `stuck`: what they did not get to, when something kept them from an end. */
-export interface Played extends Ran {
-  readonly looks: readonly Look[]
+export interface Recording extends History {
+  readonly snapshots: readonly Snapshot[]
   readonly stuck: readonly string[]
 }
 
@@ -38,52 +38,52 @@ export interface Reducers {
 }
 
 /** Plays a scenario on a ring of its own, and gives what every node met and showed. Needs root. */
-export async function stage(drawn: Drawn, reducers: Reducers): Promise<Played> {
-  const real = drawn.nodes.filter(node => !drawn.muster.includes(node))
+export async function recordScenario(scenario: Scenario, reducers: Reducers): Promise<Recording> {
+  const real = scenario.nodes.filter(node => !scenario.muster.includes(node))
   const more = { token, knet, debug: true, likeCorosync: true, recorded: true }
-  const ring = new Ring(real, drawn.muster, { ...more, ...drawn.setup })
+  const ring = new Ring(real, scenario.muster, { ...more, ...scenario.setup })
   try {
-    return await new Stage(ring, drawn, reducers).play()
+    return await new Recorder(ring, scenario, reducers).play()
   } finally {
     await ring.close()
   }
 }
 
-class Stage {
+class Recorder {
   readonly #ring: Ring
-  readonly #drawn: Drawn
+  readonly #scenario: Scenario
   readonly #reducers: Reducers
   readonly #confs: { readonly from: number; readonly conf: CorosyncConf }[] = []
   /** What no log has: who was asked for what, and when who was killed. */
-  readonly #own = new Map<NodeId, Entry[]>()
-  readonly #looks: Look[] = []
+  readonly #unlogged = new Map<NodeId, Entry[]>()
+  readonly #snapshots: Snapshot[] = []
   #groups: readonly (readonly NodeId[])[]
 
-  constructor(ring: Ring, drawn: Drawn, reducers: Reducers) {
+  constructor(ring: Ring, scenario: Scenario, reducers: Reducers) {
     this.#ring = ring
-    this.#drawn = drawn
+    this.#scenario = scenario
     this.#reducers = reducers
-    this.#groups = [drawn.nodes]
-    this.#configure(drawn.setup)
+    this.#groups = [scenario.nodes]
+    this.#configure(scenario.setup)
   }
 
-  async play(): Promise<Played> {
+  async play(): Promise<Recording> {
     const stuck: string[] = []
-    for (const [i, step] of this.#drawn.steps.entries()) {
+    for (const [i, step] of this.#scenario.steps.entries()) {
       await this.#do(step)
-      if (step.hurry !== undefined && i + 1 < this.#drawn.steps.length) {
-        await pause(step.hurry)
+      if (step.nextAfterMs !== undefined && i + 1 < this.#scenario.steps.length) {
+        await pause(step.nextAfterMs)
         continue
       }
-      if (!(await this.#calm())) stuck.push(`after step ${i + 1} the rings do not settle`)
+      if (!(await this.#awaitStable())) stuck.push(`after step ${i + 1} the rings do not settle`)
       if (stuck.length > 0) break
-      this.#looks.push({ step: i, rows: await this.#look() })
+      this.#snapshots.push({ step: i, rows: await this.#snapshot() })
       // The stamps of logs are some milliseconds old: what comes next is not to look as if it had been before the look.
       await pause(50)
     }
     // Logs are written by a thread of their own.
     await pause(300)
-    return { looks: this.#looks, stuck, confAt: this.#confAt, streams: this.#streams() }
+    return { snapshots: this.#snapshots, stuck, confAt: this.#confAt, streams: this.#streams() }
   }
 
   async #do(step: Step): Promise<void> {
@@ -93,7 +93,7 @@ class Stage {
         this.#groups = step.groups
         return ring.split(...step.groups)
       case 'heal':
-        this.#groups = [this.#drawn.nodes]
+        this.#groups = [this.#scenario.nodes]
         return ring.heal()
       case 'start':
         for (const node of step.nodes) if (!ring.of(node).up()) await this.#start(node)
@@ -154,21 +154,21 @@ class Stage {
   }
 
   /** The rings stand, and timers of last_man_standing are over. */
-  async #calm(): Promise<boolean> {
-    if (!(await this.#ring.calm(still))) return false
+  async #awaitStable(): Promise<boolean> {
+    if (!(await this.#ring.stable(quietMs))) return false
     if (!this.#confAt(Date.now()).quorum.lastManStanding) return true
-    await pause(window)
-    return (await this.#ring.calm(still)) !== undefined
+    await pause(lmsWindow)
+    return (await this.#ring.stable(quietMs)) !== undefined
   }
 
-  async #look(): Promise<Look['rows']> {
-    const rows: Look['rows'][number][] = []
-    for (const node of this.#drawn.nodes) rows.push(await this.#row(node))
+  async #snapshot(): Promise<Snapshot['rows']> {
+    const rows: Snapshot['rows'][number][] = []
+    for (const node of this.#scenario.nodes) rows.push(await this.#row(node))
     return rows
   }
 
   /** On a busy machine a node that runs may miss a question. */
-  async #row(node: NodeId, tries = 3): Promise<Look['rows'][number]> {
+  async #row(node: NodeId, tries = 3): Promise<Snapshot['rows'][number]> {
     const member = this.#ring.of(node)
     const begun = Date.now()
     const seen = await member.see()
@@ -186,19 +186,19 @@ class Stage {
     (this.#confs.findLast(({ from }) => from <= time) ?? this.#confs[0])?.conf as CorosyncConf
 
   #note(node: NodeId, entry: Entry): void {
-    this.#own.set(node, [...(this.#own.get(node) ?? []), entry])
+    this.#unlogged.set(node, [...(this.#unlogged.get(node) ?? []), entry])
   }
 
   #streams(): ReadonlyMap<NodeId, readonly Entry[]> {
     return new Map(
-      this.#drawn.nodes.map(node => {
-        const met = [...this.#met(node), ...(this.#own.get(node) ?? [])]
-        return [node, met.sort((a, b) => a.at - b.at)] as const
+      this.#scenario.nodes.map(node => {
+        const inputs = [...this.#recordedInputs(node), ...(this.#unlogged.get(node) ?? [])]
+        return [node, inputs.sort((a, b) => a.at - b.at)] as const
       }),
     )
   }
 
-  #met(node: NodeId): Entry[] {
+  #recordedInputs(node: NodeId): Entry[] {
     const member = this.#ring.of(node)
     if (member instanceof RealMember) return streamOfLog(member.log(), new Date().getUTCFullYear())
     const file = (member as MusterMember).traceFile()

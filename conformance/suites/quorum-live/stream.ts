@@ -16,7 +16,7 @@ import { votequorum } from '../quorum/replay-log.ts'
 export type Entry = {
   readonly at: number
 } /** A life begins; with `speaks` it says what it brings before there is a ring, as corosync does. */ & (
-  | { readonly kind: 'start'; readonly speaks: boolean }
+  | { readonly kind: 'start'; readonly sendsNodeInfo: boolean }
   | { readonly kind: 'ring'; readonly members: readonly NodeId[] }
   /** The ring is called as corosync writes it. */
   | { readonly kind: 'turn'; readonly ring: string }
@@ -36,14 +36,14 @@ function entryOfLog(entry: LogEntry): Entry | undefined {
   const { at } = entry
   switch (entry.kind) {
     case 'start':
-      return { at, kind: 'start', speaks: true }
+      return { at, kind: 'start', sendsNodeInfo: true }
     case 'changed':
       return { at, kind: 'heard', from: entry.from, payload: 'a change' }
     case 'heard': {
       const { votes, expected, flags } = entry.info
       if (entry.about === 0) return undefined
-      const said = { kind: 'NodeInfo', about: entry.about, votes, expected, flags: nodeInfoFlags(flags) }
-      return { at, kind: 'heard', from: entry.from, payload: rec(said) }
+      const nodeInfo = { kind: 'NodeInfo', about: entry.about, votes, expected, flags: nodeInfoFlags(flags) }
+      return { at, kind: 'heard', from: entry.from, payload: rec(nodeInfo) }
     }
     case 'told':
     case 'counted':
@@ -62,21 +62,21 @@ export function streamOfTrace(file: string, stack: Stack, confAt: (time: number)
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
   const entries: Entry[] = []
   const taken = inputs()
-  let life: Incarnation | undefined
+  let incarnation: Incarnation | undefined
   let disk: readonly Kept[] | undefined
   let header: Header | undefined
   let ring = ''
   for (const line of readTrace(file)) {
     if (line.kind === 'problem') throw new Error(`${file}: ${line.diagnostic.message}`)
     if (line.kind === 'header') {
-      disk = life?.onDisk()
+      disk = incarnation?.onDisk()
       header = line.header
-      life = undefined
+      incarnation = undefined
     }
     if (line.kind !== 'event' || !header) continue
     const { event } = line
-    life ??= beginIncarnation({ header, node: nodeOf(confAt(event.time), stack, event.node) }, disk, taken)
-    const made = life.replay(event)
+    incarnation ??= beginIncarnation({ header, node: nodeOf(confAt(event.time), stack, event.node) }, disk, taken)
+    const made = incarnation.replay(event)
     if (!made.ok) throw new Error(`${file}: event ${event.index} of node ${event.node} is rejected: ${made.why}`)
     for (const part of made.step?.parts ?? []) {
       if (part.machine !== machine) continue
@@ -100,7 +100,7 @@ function nodeOf(conf: CorosyncConf, stack: Stack, self: NodeId) {
 }
 
 function entryOf(at: number, { input, effects }: Part, ring: string): readonly Entry[] {
-  if (input.kind === 'start') return [{ at, kind: 'start', speaks: false }]
+  if (input.kind === 'start') return [{ at, kind: 'start', sendsNodeInfo: false }]
   if (input.kind !== 'signal') return []
   const signal = input.signal as Named & {
     readonly members: Iterable<NodeId>
@@ -140,6 +140,6 @@ function entryOf(at: number, { input, effects }: Part, ring: string): readonly E
 }
 
 /** A payload as one compares and shows it. */
-export function sayPayload(payload: Rec | 'a change'): string {
+export function formatPayload(payload: Rec | 'a change'): string {
   return payload === 'a change' ? payload : key(payload)
 }

@@ -2,10 +2,10 @@ import { random } from '../../../src/core/random.ts'
 import { corosyncStack } from '../../../src/specs/stacks.ts'
 import { missingHere } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { type Drawn, draw } from './generate.ts'
-import { agrees, type Judged, judge } from './compare.ts'
-import { sayDrawn, sayJudged } from './format.ts'
-import { knet, type Reducers, stage } from './record.ts'
+import { type Scenario, generateScenario } from './generate.ts'
+import { agrees, type Comparison, compare } from './compare.ts'
+import { formatScenario, formatComparison } from './format.ts'
+import { knet, type Reducers, recordScenario } from './record.ts'
 
 /** Scenarios are numbered by their seeds, from `seed` on. Every third has Muster nodes in its ring. */
 const rounds = Number(process.env.MUSTER_ROUNDS ?? (process.env.MUSTER_NIGHTLY ? 15 : 6))
@@ -34,8 +34,8 @@ export async function quorumLive(): Promise<SuiteResult> {
   const left = Array.from({ length: rounds }, (_, i) => seed + i)
   const play = async () => {
     for (let next = left.shift(); next !== undefined; next = left.shift()) {
-      const result = await playSeed(next, { stack, votequorum })
-      if (process.env.MUSTER_VERBOSE) process.stderr.write(`${sayResult(result)}\n`)
+      const result = await runSeed(next, { stack, votequorum })
+      if (process.env.MUSTER_VERBOSE) process.stderr.write(`${formatResult(result)}\n`)
       results.push(result)
     }
   }
@@ -46,18 +46,18 @@ export async function quorumLive(): Promise<SuiteResult> {
   return {
     ...{ suite, played: rounds, matched: rounds - failures.length, leftOut: [] },
     looks: sum(one => one.looks),
-    failures: failures.map(one => ({ name: `${one.name}: ${again(one.seed)}`, lines: one.lines })),
+    failures: failures.map(one => ({ name: `${one.name}: ${rerunCommand(one.seed)}`, lines: one.lines })),
     told: [
       `seeds ${seed} to ${seed + rounds - 1}, ${results.filter(one => one.mixed).length} with Muster nodes`,
       `in ${sum(one => one.late)} of ${sum(one => one.turns)} turns a node had heard others before it spoke`,
-      `${sum(one => one.rings)} rings that all were done with, of which the order of words decided ${sum(one => one.parted)}`,
-      `of ${sum(one => one.timed)} of them all ends are known: ${sum(one => one.swayed)} have others because members may speak late`,
-      ...results.flatMap(one => one.outside.map(line => `seed ${one.seed}: ${line}`)),
+      `${sum(one => one.rings)} rings that all were done with, of which the order of words decided ${sum(one => one.orderDependent)}`,
+      `of ${sum(one => one.exhaustive)} of them all ends are known: ${sum(one => one.lateDependent)} have others because members may speak late`,
+      ...results.flatMap(one => one.unexplained.map(line => `seed ${one.seed}: ${line}`)),
     ],
   }
 }
 
-interface Trial extends Pick<Judged, 'looks' | 'turns' | 'late' | 'rings' | 'parted' | 'timed' | 'swayed' | 'outside'> {
+interface Trial extends Pick<Comparison, 'looks' | 'turns' | 'late' | 'rings' | 'orderDependent' | 'exhaustive' | 'lateDependent' | 'unexplained'> {
   /** What differs. */
   readonly lines: readonly string[]
 }
@@ -67,47 +67,47 @@ interface Result extends Trial {
   readonly name: string
 }
 
-function again(seed: number): string {
+function rerunCommand(seed: number): string {
   return `${knet ? 'MUSTER_TRANSPORT=knet ' : ''}MUSTER_SEED=${seed} MUSTER_ROUNDS=1 npm run conformance -- quorum-live`
 }
 
-function sayResult({ seed, name, looks, lines, outside }: Result): string {
+function formatResult({ seed, name, looks, lines, unexplained }: Result): string {
   return [
     `${lines.length > 0 ? 'DIFFERS' : 'ok     '} seed ${seed}, ${looks} comparisons: ${name}`,
-    ...[...lines, ...outside].map(line => `  ${line}`),
+    ...[...lines, ...unexplained].map(line => `  ${line}`),
   ].join('\n')
 }
 
-async function playSeed(seed: number, reducers: Reducers): Promise<Result> {
+async function runSeed(seed: number, reducers: Reducers): Promise<Result> {
   const mixed = seed % 3 === 0
-  const drawn = draw(random(seed), mixed)
-  const [name = ''] = sayDrawn(drawn, -1)
-  const found = await trial(drawn, reducers)
+  const scenario = generateScenario(random(seed), mixed)
+  const [name = ''] = formatScenario(scenario, -1)
+  const found = await trial(scenario, reducers)
   const result = { seed, mixed, name, ...found }
   if (found.lines.length === 0 || trials === 0) return result
-  const small = await shrunk(drawn, reducers)
+  const small = await shrink(scenario, reducers)
   return small ? { ...result, lines: [...found.lines, 'it shows in this, too:', ...small] } : result
 }
 
-async function trial(drawn: Drawn, reducers: Reducers): Promise<Trial> {
+async function trial(scenario: Scenario, reducers: Reducers): Promise<Trial> {
   try {
-    const played = await stage(drawn, reducers)
-    const judged = judge(played, reducers.votequorum)
-    const lines = agrees(judged) ? [] : sayJudged(drawn, judged)
-    if (played.stuck.length > 0) lines.push(...sayDrawn(drawn, drawn.steps.length), ...played.stuck)
-    return { ...judged, lines }
+    const recording = await recordScenario(scenario, reducers)
+    const comparison = compare(recording, reducers.votequorum)
+    const lines = agrees(comparison) ? [] : formatComparison(scenario, comparison)
+    if (recording.stuck.length > 0) lines.push(...formatScenario(scenario, scenario.steps.length), ...recording.stuck)
+    return { ...comparison, lines }
   } catch (error) {
-    const lines = [...sayDrawn(drawn, drawn.steps.length), (error as Error).stack ?? String(error)]
-    return { looks: 0, turns: 0, late: 0, rings: 0, parted: 0, timed: 0, swayed: 0, outside: [], lines }
+    const lines = [...formatScenario(scenario, scenario.steps.length), (error as Error).stack ?? String(error)]
+    return { looks: 0, turns: 0, late: 0, rings: 0, orderDependent: 0, exhaustive: 0, lateDependent: 0, unexplained: [], lines }
   }
 }
 
 /** Leaves out one step after the other, from the end, as long as it still shows. */
-async function shrunk(drawn: Drawn, reducers: Reducers): Promise<readonly string[] | undefined> {
-  let smallest = drawn
+async function shrink(scenario: Scenario, reducers: Reducers): Promise<readonly string[] | undefined> {
+  let smallest = scenario
   let lines: readonly string[] | undefined
   let left = trials
-  for (let i = drawn.steps.length - 1; i > 0 && left > 0; i--, left--) {
+  for (let i = scenario.steps.length - 1; i > 0 && left > 0; i--, left--) {
     const fewer = { ...smallest, steps: smallest.steps.filter((_, at) => at !== i) }
     const found = await trial(fewer, reducers)
     if (found.lines.length === 0) continue

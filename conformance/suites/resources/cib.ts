@@ -9,7 +9,7 @@ export interface Resource {
   readonly on?: (node: string) => Readonly<Record<string, string>>
   readonly meta?: Readonly<Record<string, string>>
   /** The node that it prefers. */
-  readonly likes?: string
+  readonly prefers?: string
   /** Milliseconds between two monitors. */
   readonly monitor?: number
   /** Milliseconds that a start may take. */
@@ -57,8 +57,8 @@ function only(id: string, node: string, parameters: Readonly<Record<string, stri
   </instance_attributes>`
 }
 
-function location({ id, likes }: Resource): string {
-  return likes === undefined ? '' : `<rsc_location id="${id}-likes" rsc="${id}" node="${likes}" score="50"/>`
+function location({ id, prefers }: Resource): string {
+  return prefers === undefined ? '' : `<rsc_location id="${id}-likes" rsc="${id}" node="${prefers}" score="50"/>`
 }
 
 function pairs(id: string, values: Readonly<Record<string, string>>): string {

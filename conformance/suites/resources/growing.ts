@@ -2,10 +2,10 @@ import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node
 import path from 'node:path'
 import { primitive } from './cib.ts'
 import { names } from './nodes.ts'
-import type { Scene } from './scenarios.ts'
+import type { Scenario } from './scenarios.ts'
 
 /** A cluster with a dynamic nodelist, a group, alerts, unfencing and fencing levels, of which the first cannot work. */
-export function growingCluster(folder: string): { readonly cib: string; readonly scenes: readonly Scene[] } {
+export function growingCluster(folder: string): { readonly cib: string; readonly scenarios: readonly Scenario[] } {
   const file = (name: string) => path.join(folder, `growing-${name}`)
   const lines = (name: string) => (existsSync(file(name)) ? readFileSync(file(name), 'utf8').trim().split('\n') : [])
   const alerted = (line: string) => lines('alerts').includes(line)
@@ -15,14 +15,14 @@ export function growingCluster(folder: string): { readonly cib: string; readonly
   chmodSync(folder, 0o755)
   writeFileSync(file('alerts'), '')
   chmodSync(file('alerts'), 0o666)
-  const scenes: readonly Scene[] = [
+  const scenarios: readonly Scenario[] = [
     {
       name: 'a restart succeeds and the next one fails: the dependent is told of both',
       needs: [],
       play: async (nodes, expect) => {
         const told = ['alpha front local 4', 'alpha front local 3', 'alpha front elsewhere 0']
         await expect('the group runs', now => now.settled && now.of('front').on[0] === 'alpha')
-        await expect('alpha has unfenced itself', () => nodes.said(/node 1: alpha is unfenced/))
+        await expect('alpha has unfenced itself', () => nodes.logged(/node 1: alpha is unfenced/))
         rmSync(path.join(file('trials'), 'alpha.base'))
         await expect('it runs again', now => lines('stops').length === 1 && now.settled)
         // Trial stops without failing where it does not run.
@@ -58,7 +58,7 @@ export function growingCluster(folder: string): { readonly cib: string; readonly
       },
     },
   ]
-  return { cib: cibIn(file), scenes }
+  return { cib: cibIn(file), scenarios }
 }
 
 function cibIn(file: (name: string) => string): string {

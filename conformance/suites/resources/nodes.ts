@@ -25,17 +25,17 @@ export interface Nodes {
   /** Writes a nodelist of these, and has the three first nodes reload it. */
   readonly relist: (listed: readonly Name[]) => Promise<void>
   /** Waits until this holds of what a node says that is up. */
-  readonly until: (holds: (now: Now) => boolean) => Promise<boolean>
+  readonly until: (holds: (now: Snapshot) => boolean) => Promise<boolean>
   /** Whether a node has logged it. */
-  readonly said: (what: RegExp) => boolean
+  readonly logged: (what: RegExp) => boolean
   readonly log: readonly string[]
   readonly surprises: () => readonly string[]
   readonly stop: () => Promise<void>
-  readonly judge: () => Promise<Judgement>
+  readonly checkTraces: () => Promise<Judgement>
 }
 
 /** What runs where. */
-export interface Now extends ResourcesStatus {
+export interface Snapshot extends ResourcesStatus {
   readonly of: (resource: string) => ResourceStatus
   readonly is: (node: string) => string | undefined
 }
@@ -47,12 +47,12 @@ export interface NodesOptions {
   readonly cib: string
   readonly dynamic?: true
   /** A machine that starts anew has lost what was in its memory. */
-  readonly lost?: (node: Name) => void
+  readonly onFenced?: (node: Name) => void
 }
 
-const patience = 60_000
+const timeoutMs = 60_000
 
-export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptions): Promise<Nodes> {
+export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesOptions): Promise<Nodes> {
   mkdirSync(folder, { recursive: true })
   const [config, file] = [path.join(folder, 'corosync.conf'), path.join(folder, 'cib.xml')]
   const conf = { ...(await corosyncConf(net)), ...(dynamic && { dynamic }) }
@@ -76,12 +76,12 @@ export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptio
       ...{ startLimit: 120_000, stopLimit: 30_000, rebooted: () => undefined },
       log: line => {
         log.push(line)
-        if (line.endsWith('was fenced, and starts again')) lost?.(name)
+        if (line.endsWith('was fenced, and starts again')) onFenced?.(name)
       },
     }),
   )
   const up = () => nodes.find(one => one.up()) as NodeProcess
-  const now = async (): Promise<Now> => {
+  const now = async (): Promise<Snapshot> => {
     const status = (await up().ask({ do: 'resources' })) as unknown as ResourcesStatus
     const nothing = { name: '', agent: '', on: [], doing: [], failures: [] }
     return {
@@ -95,23 +95,23 @@ export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptio
   return {
     log,
     node: name => nodes[all.indexOf(name as Name)] as NodeProcess,
-    ask: request => ask(controlPath(path.join(folder, `node-${up().id}`)), request, patience),
+    ask: request => ask(controlPath(path.join(folder, `node-${up().id}`)), request, timeoutMs),
     relist: async listed => {
       list(listed)
       for (const one of first) await one.ask({ do: 'reload' })
     },
     until: async holds => {
-      for (const end = performance.now() + patience; performance.now() < end; await sleep(50)) {
+      for (const end = performance.now() + timeoutMs; performance.now() < end; await sleep(50)) {
         // Whoever is asked may just be fenced.
         const seen = await now().catch(() => undefined)
         if (seen && holds(seen)) return true
       }
       return false
     },
-    said: what => log.some(line => what.test(line)),
+    logged: what => log.some(line => what.test(line)),
     surprises: () => nodes.flatMap(one => one.surprises()),
     stop: async () => void (await Promise.all(nodes.map(one => one.stop()))),
-    judge: async () => {
+    checkTraces: async () => {
       const { program } = await loadSpecs()
       if (!program) throw new Error('the specs have errors')
       return conform([1, 2, 3, 4].map(trace).filter(existsSync), await lawsOf(program))

@@ -28,7 +28,7 @@ export function operatedCib(folder: string): string {
     </clone>`
   return cibOf({}, [
     { id: 'power', agent: 'stonith:fence_muster', parameters: { password } },
-    { id: 'slow', agent: 'ocf:muster:Trial', parameters, likes: 'gamma' },
+    { id: 'slow', agent: 'ocf:muster:Trial', parameters, prefers: 'gamma' },
   ])
     .replace('</resources>', `${collectives}</resources>`)
     .replace('</constraints>', '<rsc_location id="site-likes" rsc="site" node="alpha" score="50"/></constraints>')

@@ -6,7 +6,7 @@ import { packageRoot } from '../../../src/specs/load.ts'
 import { type Name, names } from './nodes.ts'
 import { journalOf, stateFile } from './operator-cib.ts'
 
-export interface Ran {
+export interface Exit {
   readonly code: number | null
   /** Standard output, and both outputs. */
   readonly stdout: string
@@ -15,7 +15,7 @@ export interface Ran {
 
 export interface Running {
   readonly child: ChildProcess
-  readonly ended: Promise<Ran>
+  readonly ended: Promise<Exit>
 }
 
 /** An operator at a shell, and an observer who looks only at the agents' own files. */
@@ -51,14 +51,14 @@ export function launch(program: string, args: readonly string[], uid?: number): 
   child.stderr.on('data', more => {
     text += more
   })
-  const ended = new Promise<Ran>(resolve => {
+  const ended = new Promise<Exit>(resolve => {
     child.on('error', error => resolve({ code: null, stdout, text: error.message }))
     child.on('close', code => resolve({ code, stdout, text }))
   })
   return { child, ended }
 }
 
-export function check(what: string, { code, text }: Ran, { code: wanted = 0, prints = [] }: Expected): void {
+export function check(what: string, { code, text }: Exit, { code: wanted = 0, prints = [] }: Expected): void {
   const missing = prints.find(one => !one.test(text))
   if (code !== wanted || missing)
     throw new Error(`${what}: expected exit ${wanted}${missing ? ` and ${missing}` : ''}, found exit ${code}:\n${text}`)
@@ -83,9 +83,9 @@ export function sessionIn(folder: string, home: string): Session {
     begin,
     where,
     type: async (line, expected = {}) => {
-      const ran = await begin(line, expected.on ?? 'alpha').ended
-      check(`muster ${line}`, ran, expected)
-      return ran.stdout
+      const exit = await begin(line, expected.on ?? 'alpha').ended
+      check(`muster ${line}`, exit, expected)
+      return exit.stdout
     },
     promoted: () => where('db').filter(node => readFileSync(stateFile(folder, 'db', node), 'utf8').trim() === 'master'),
     journal: () =>

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { names } from './nodes.ts'
 import { check, cli, launch, type Session, same } from './operator-session.ts'
-import type { Scene } from './scenarios.ts'
+import type { Scenario } from './scenarios.ts'
 
 export const nobody = 65_534
 
 /** `muster cib`, with Pacemaker's file tools, and requests that must change nothing. */
-export function cibScenes(folder: string, home: string, { type, where }: Session): readonly Scene[] {
+export function cibScenarios(folder: string, home: string, { type, where }: Session): readonly Scenario[] {
   const saved = (name: string, text: string): string => {
     writeFileSync(path.join(folder, name), text)
     return path.join(folder, name)
@@ -70,9 +70,9 @@ export function cibScenes(folder: string, home: string, { type, where }: Session
           chmodSync(open, 0o755)
           linkSync(path.join(home, 'node-1', 'control'), path.join(open, 'control'))
           const before = await type('cib --history')
-          const ran = await launch(process.execPath, [cli, 'resources', '--disable', 'site', '--state', open], nobody)
+          const exit = await launch(process.execPath, [cli, 'resources', '--disable', 'site', '--state', open], nobody)
             .ended
-          check('as nobody', ran, { code: 4, prints: [/permission denied: only root and the user of the node/] })
+          check('as nobody', exit, { code: 4, prints: [/permission denied: only root and the user of the node/] })
           same('the history', await type('cib --history'), before)
         } finally {
           rmSync(open, { recursive: true })

@@ -1,10 +1,10 @@
 import { rmSync, statSync } from 'node:fs'
 import { stateFile } from './operator-cib.ts'
 import { check, type Session, same } from './operator-session.ts'
-import type { Scene } from './scenarios.ts'
+import type { Scenario } from './scenarios.ts'
 
 /** The commands of `muster resources`. Each scenario leaves the cluster as it found it. */
-export function commandScenes(folder: string, { type, begin, where, promoted, journal }: Session): readonly Scene[] {
+export function commandScenarios(folder: string, { type, begin, where, promoted, journal }: Session): readonly Scenario[] {
   const site = () => [where('address'), where('web')]
   const startOf = (resource: string, node: string) => statSync(stateFile(folder, resource, node)).mtimeMs
   return [
@@ -131,9 +131,9 @@ export function commandScenes(folder: string, { type, begin, where, promoted, jo
       needs: [],
       play: async (nodes, expect) => {
         await type('resources --fence beta --dry-run', { prints: [/Fence +beta/, /gamma is lost/] })
-        same('fenced by the dry run', nodes.said(/node 2 was fenced/), false)
+        same('fenced by the dry run', nodes.logged(/node 2 was fenced/), false)
         await type('resources --fence beta')
-        await expect('its process was killed', () => nodes.said(/node 2 was fenced/))
+        await expect('its process was killed', () => nodes.logged(/node 2 was fenced/))
         await expect('beta is back', now => now.settled && now.of('db').on.length === 3 && where('db').length === 3)
         await type('resources --fence-history', {
           on: 'beta',

@@ -11,7 +11,7 @@ import { type Element, within } from '../../../src/formats/cib/xml.ts'
 export interface PatchsetComparison {
   readonly looks: number
   readonly failures: readonly string[]
-  readonly told: string
+  readonly summary: string
 }
 
 const canonical = (root: Element): unknown => [root.name, { ...root.attributes }, root.children.map(canonical)]
@@ -56,6 +56,6 @@ export function comparePatchsets(folder: string, seed: number, numRuns: number):
   return {
     looks,
     failures,
-    told: `${looks} patchsets with crm_diff, seed ${seed}; ${lossy} of its own miss their target in both`,
+    summary: `${looks} patchsets with crm_diff, seed ${seed}; ${lossy} of its own miss their target in both`,
   }
 }

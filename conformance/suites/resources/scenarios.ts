@@ -2,17 +2,17 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
 import { cibOf, type Resource } from './cib.ts'
-import { type Nodes, type Now, names } from './nodes.ts'
+import { type Nodes, type Snapshot, names } from './nodes.ts'
 import { password } from './secrets.ts'
 
 /** Something that goes wrong, or that an operator does. `expect` waits for it, and says what never came true. */
-export interface Scene {
+export interface Scenario {
   readonly name: string
   /** Resources without which it cannot be played. */
   readonly needs: readonly string[]
   readonly play: (nodes: Nodes, expect: Expect) => Promise<void>
 }
-export type Expect = (what: string, holds: (now: Now) => boolean) => Promise<void>
+export type Expect = (what: string, holds: (now: Snapshot) => boolean) => Promise<void>
 
 /** Real agents, and those for trials: a service that a test can end, and resources that hang, refuse or do not exist. */
 export function resourcesIn(folder: string): readonly Resource[] {
@@ -25,7 +25,7 @@ export function resourcesIn(folder: string): readonly Resource[] {
       ...{ id: 'service', agent: 'ocf:heartbeat:Dummy', on: node => ({ state: serviceFile(folder, node) }) },
       ...{ meta: { 'migration-threshold': '2' }, monitor: 300 },
     },
-    { id: 'slow', ...trial, on: node => (node === 'beta' ? { delay: '60s' } : {}), likes: 'beta', start: 2_000 },
+    { id: 'slow', ...trial, on: node => (node === 'beta' ? { delay: '60s' } : {}), prefers: 'beta', start: 2_000 },
     { id: 'stubborn', agent: 'ocf:muster:Trial', parameters: { ...parameters, fail: refusal(folder) } },
     { id: 'unknown', agent: 'ocf:heartbeat:NoSuchAgent' },
   ]
@@ -42,16 +42,16 @@ function refusal(folder: string): string {
 }
 
 /** Where it runs, once nothing is being done. */
-const whereIs = (now: Now | ResourcesStatus, resource: string): string | undefined => {
+const whereIs = (now: Snapshot | ResourcesStatus, resource: string): string | undefined => {
   const on = now.resources.find(one => one.name === resource)?.on ?? []
   return now.settled && on.length === 1 ? on[0] : undefined
 }
-const runsOn = (now: Now, resource: string, wanted: (node: string) => boolean): boolean => {
+const runsOn = (now: Snapshot, resource: string, wanted: (node: string) => boolean): boolean => {
   const node = whereIs(now, resource)
   return node !== undefined && wanted(node)
 }
 
-export function scenesOf(folder: string): readonly Scene[] {
+export function scenariosIn(folder: string): readonly Scenario[] {
   const now = async (nodes: Nodes) => (await nodes.ask({ do: 'resources' })) as unknown as ResourcesStatus
   return [
     {
@@ -61,7 +61,7 @@ export function scenesOf(folder: string): readonly Scene[] {
         await expect('slow runs elsewhere', seen => runsOn(seen, 'slow', node => node !== 'beta'))
         await expect('its failure is told', seen => seen.of('slow').failures.some(one => one.includes('on beta')))
         await expect('the log says why', () =>
-          nodes.said(/node 2: start of slow failed with 1 \(error\): start took longer than 2000 ms/),
+          nodes.logged(/node 2: start of slow failed with 1 \(error\): start took longer than 2000 ms/),
         )
       },
     },
@@ -72,7 +72,7 @@ export function scenesOf(folder: string): readonly Scene[] {
         await expect('all others run', seen =>
           seen.resources.every(one => one.on.length === (one.name === 'unknown' ? 0 : 1)),
         )
-        await expect('the log says what is missing', () => nodes.said(/unknown.*NoSuchAgent/))
+        await expect('the log says what is missing', () => nodes.logged(/unknown.*NoSuchAgent/))
         await expect('the page says so', seen => seen.of('unknown').failures.length === 3)
       },
     },
@@ -81,7 +81,7 @@ export function scenesOf(folder: string): readonly Scene[] {
       needs: ['service'],
       play: async (nodes, expect) => {
         const first = whereIs(await now(nodes), 'service') ?? ''
-        const failed = (seen: Now) => seen.of('service').failures.some(one => one.includes(`on ${first}`))
+        const failed = (seen: Snapshot) => seen.of('service').failures.some(one => one.includes(`on ${first}`))
         rmSync(serviceFile(folder, first), { force: true })
         await expect('it runs there again', seen => failed(seen) && whereIs(seen, 'service') === first)
         rmSync(serviceFile(folder, first), { force: true })
@@ -109,8 +109,8 @@ export function scenesOf(folder: string): readonly Scene[] {
         const node = whereIs(await now(nodes), 'stubborn') ?? ''
         writeFileSync(refusal(folder), '')
         await nodes.ask({ do: 'resources-standby', node, on: true })
-        await expect('the log says that it failed', () => nodes.said(/stop of stubborn failed/))
-        await expect('and that the node is fenced', () => nodes.said(new RegExp(`${node} is fenced`)))
+        await expect('the log says that it failed', () => nodes.logged(/stop of stubborn failed/))
+        await expect('and that the node is fenced', () => nodes.logged(new RegExp(`${node} is fenced`)))
         rmSync(refusal(folder))
         await expect('it is back, still in standby', seen => seen.settled && seen.is(node) === 'standby')
         await nodes.ask({ do: 'resources-standby', node, on: false })
@@ -153,12 +153,12 @@ export function scenesOf(folder: string): readonly Scene[] {
 }
 
 /** Nobody can end what a node that is cut off still does, so what it has to stop is started elsewhere at once. */
-export const unfenced: Scene = {
+export const unfenced: Scenario = {
   name: 'without fencing, a resource starts while its old node still stops it',
   needs: [],
   play: async (nodes, expect) => {
     await expect('web runs on alpha', seen => whereIs(seen, 'web') === 'alpha')
     await nodes.node('alpha').ask({ do: 'cut', nodes: [2, 3] })
-    await expect('another node has started it', () => nodes.said(/node [23]: start of web done/))
+    await expect('another node has started it', () => nodes.logged(/node [23]: start of web done/))
   },
 }

@@ -7,12 +7,12 @@ import type { SuiteResult } from '../suite.ts'
 import { cibOf, type Resource } from './cib.ts'
 import { growingCluster } from './growing.ts'
 import { type Nodes, startNodes } from './nodes.ts'
-import { commandScenes } from './operator.ts'
+import { commandScenarios } from './operator.ts'
 import { operatedCib, stateFile } from './operator-cib.ts'
 import { cli, launch, sessionIn } from './operator-session.ts'
-import { cibScenes, nobody } from './operator-versions.ts'
+import { cibScenarios, nobody } from './operator-versions.ts'
 import { comparePatchsets } from './patchsets.ts'
-import { type Expect, resourcesIn, type Scene, scenesOf, serviceFile, unfenced } from './scenarios.ts'
+import { type Expect, resourcesIn, type Scenario, scenariosIn, serviceFile, unfenced } from './scenarios.ts'
 import { leaksIn } from './secrets.ts'
 
 const dummy = '/usr/lib/ocf/resource.d/heartbeat/Dummy'
@@ -21,35 +21,35 @@ const crmDiff = '/usr/sbin/crm_diff'
 /** Real agents on real processes, through what goes wrong with machines and agents. */
 export async function resourcesLive(): Promise<SuiteResult> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-resources-'))
-  const missing = await missingHere()
+  const missing = await missingRequirements()
   const operatorHome = path.join(folder, 'cluster-4')
   const session = sessionIn(folder, operatorHome)
   const leftOut: { name: string; reason: string }[] = []
-  const playable = <T extends Omit<Scene, 'play'>>(all: readonly T[], ...more: readonly string[]): readonly T[] =>
+  const runnable = <T extends Omit<Scenario, 'play'>>(all: readonly T[], ...more: readonly string[]): readonly T[] =>
     all.filter(({ name, needs }) => {
       const reason = [...more, ...needs].map(one => missing.get(one)).find(one => one !== undefined)
       if (reason !== undefined) leftOut.push({ name, reason })
       return reason === undefined
     })
-  const scenes = playable(scenesOf(folder))
-  const commands = playable([...commandScenes(folder, session), ...cibScenes(folder, operatorHome, session)], 'service')
+  const scenarios = runnable(scenariosIn(folder))
+  const commands = runnable([...commandScenarios(folder, session), ...cibScenarios(folder, operatorHome, session)], 'service')
   const failures: { name: string; lines: readonly string[] }[] = []
   const told: string[] = []
   let looks = 0
 
   /** On a cluster of their own, one after the other. */
-  async function play(net: number, cib: string, scenes: readonly Scene[], dynamic?: true): Promise<Nodes> {
+  async function play(net: number, cib: string, scenarios: readonly Scenario[], dynamic?: true): Promise<Nodes> {
     const home = path.join(folder, `cluster-${net}`)
     const filesOf = (node: string) =>
       home === operatorHome
         ? ['address', 'web', 'db'].map(one => stateFile(folder, one, node))
         : [serviceFile(folder, node)]
-    const lost = (node: string) => {
+    const onFenced = (node: string) => {
       for (const file of filesOf(node)) rmSync(file, { force: true })
     }
-    const nodes = await startNodes({ folder: home, net, cib, ...(dynamic ? { dynamic } : { lost }) })
+    const nodes = await startNodes({ folder: home, net, cib, ...(dynamic ? { dynamic } : { onFenced }) })
     try {
-      for (const { name, play } of scenes) {
+      for (const { name, play } of scenarios) {
         const lines: string[] = []
         const expect: Expect = async (what, holds) => {
           looks++
@@ -71,7 +71,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
     return nodes
   }
 
-  function judge(name: string, judgement: Judgement, fine: boolean): void {
+  function recordVerdict(name: string, judgement: Judgement, fine: boolean): void {
     looks++
     if (!fine) failures.push({ name, lines: report(judgement).trim().split('\n') })
     told.push(`${name}: ${report(judgement).trim().split('\n').slice(0, 2).join(';')}`)
@@ -81,19 +81,19 @@ export async function resourcesLive(): Promise<SuiteResult> {
   const growing = growingCluster(folder)
   const brief = play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced])
   const [first, second, third, operated] = await Promise.all([
-    play(1, cibOf({}, resources), scenes),
+    play(1, cibOf({}, resources), scenarios),
     brief,
-    play(3, growing.cib, growing.scenes, true),
+    play(3, growing.cib, growing.scenarios, true),
     // Each command is a process, so no more than three clusters run at a time.
     brief.then(() => (commands.length > 0 ? play(4, operatedCib(folder), commands) : undefined)),
   ])
   // Checking traces blocks this process, and requests to a cluster that still runs would time out.
-  const [fenced, without, grown] = await Promise.all([first.judge(), second.judge(), third.judge()])
-  judge('with fencing', fenced, fenced.judgement === 'accepted')
-  judge('with a dynamic nodelist', grown, grown.judgement === 'accepted')
-  const byCommands = await operated?.judge()
-  if (byCommands) judge('with commands', byCommands, byCommands.judgement === 'accepted')
-  const patchsets = playable([{ name: 'patchsets', needs: ['pacemaker'] }])
+  const [fenced, without, grown] = await Promise.all([first.checkTraces(), second.checkTraces(), third.checkTraces()])
+  recordVerdict('with fencing', fenced, fenced.judgement === 'accepted')
+  recordVerdict('with a dynamic nodelist', grown, grown.judgement === 'accepted')
+  const byCommands = await operated?.checkTraces()
+  if (byCommands) recordVerdict('with commands', byCommands, byCommands.judgement === 'accepted')
+  const patchsets = runnable([{ name: 'patchsets', needs: ['pacemaker'] }])
   for (const { name } of patchsets) {
     const compared = comparePatchsets(
       folder,
@@ -101,21 +101,21 @@ export async function resourcesLive(): Promise<SuiteResult> {
       process.env.MUSTER_NIGHTLY ? 1000 : 40,
     )
     looks += compared.looks
-    told.push(compared.told)
+    told.push(compared.summary)
     if (compared.failures.length > 0) failures.push({ name, lines: compared.failures })
   }
   // A judge that sees nothing here would prove nothing above.
   const seen = without.judgement === 'rejected' && without.rejection.why.startsWith('once does not hold')
-  judge('without fencing', without, seen)
+  recordVerdict('without fencing', without, seen)
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
   const played =
-    scenes.length + growing.scenes.length + 4 + commands.length + Number(byCommands !== undefined) + patchsets.length
+    scenarios.length + growing.scenarios.length + 4 + commands.length + Number(byCommands !== undefined) + patchsets.length
   return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }
 }
 
 /** By what scenarios need, why it is not here. */
-async function missingHere(): Promise<ReadonlyMap<string, string>> {
+async function missingRequirements(): Promise<ReadonlyMap<string, string>> {
   const asNobody =
     process.getuid?.() === 0 && (await launch(process.execPath, [cli, '--version'], nobody).ended).code === 0
   return new Map([
@@ -127,5 +127,5 @@ async function missingHere(): Promise<ReadonlyMap<string, string>> {
 
 function slowToStop(folder: string): Resource {
   const on = (node: string): Record<string, string> => (node === 'alpha' ? { delay: '4s' } : {})
-  return { id: 'web', agent: 'ocf:muster:Trial', parameters: { state: `${folder}/unfenced/` }, on, likes: 'alpha' }
+  return { id: 'web', agent: 'ocf:muster:Trial', parameters: { state: `${folder}/unfenced/` }, on, prefers: 'alpha' }
 }

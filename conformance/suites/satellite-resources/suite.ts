@@ -8,7 +8,7 @@ import { satelliteId, scenarios } from './scenarios.ts'
 export function satelliteResources(): Promise<SuiteResult> {
   return labSuite({
     ...{ suite: 'satellite-resources', scenarios, compared: [], labs: 1 },
-    ...{ telling: 'parent-then-satellite', nightlyStacks: 'muster', musterOf: withSatellite },
+    ...{ defaultScenarios: 'parent-then-satellite', nightlyStacks: 'muster', musterOf: withSatellite },
   })
 }
 

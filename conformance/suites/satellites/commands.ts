@@ -1,14 +1,14 @@
 import { satelliteIds } from './conf.ts'
-import { inRingOrder, reportOf, runs, type Stage, settled, underTraffic } from './stage.ts'
+import { inRingOrder, reportOf, runs, type Fixture, settled, underTraffic } from './stage.ts'
 
 /** An operator moves satellites while they send. No client notices. */
-export async function commands(stage: Stage): Promise<void> {
-  const { fleet, crowd, conf, observer, expect } = stage
+export async function commands(fixture: Fixture): Promise<void> {
+  const { fleet, crowd, conf, observer, expect } = fixture
   const third = conf.satellites.length / 3
   const satellites = (node: number, words: string, code: number, pattern: RegExp) =>
-    runs(stage, ['satellites', ...words.split(' '), '--state', fleet.folderOf(node)], code, pattern)
+    runs(fixture, ['satellites', ...words.split(' '), '--state', fleet.folderOf(node)], code, pattern)
   const loads = async () => {
-    await settled(stage)
+    await settled(fixture)
     const parents = Object.values(await crowd.parents())
     return satelliteIds(4, 1)
       .map(node => parents.filter(parent => parent === node).length)
@@ -24,7 +24,7 @@ export async function commands(stage: Stage): Promise<void> {
   )
   await satellites(1, `move sat${id} op4`, 1, /cannot move sat\d+ to op4: that node is not a parent/)
   await satellites(1, 'move nobody op1', 4, /there is no satellite with the name or nodeid nobody/)
-  const texts = await underTraffic(stage, 'commands', async () => {
+  const texts = await underTraffic(fixture, 'commands', async () => {
     await satellites(1, `move sat${id} op3`, 0, /^moved 1 satellite;/)
     expect((await crowd.parents())[id] === 3, `satellite ${id} does not have node 3 as its parent`)
     await satellites(2, 'drain op1 --json', 0, /^\{"moved":\[\{"satellite":\d+,"from":1,"to":[23]\}.*"failed":\[\]/)
@@ -39,6 +39,6 @@ export async function commands(stage: Stage): Promise<void> {
     const balanced = await loads()
     expect(balanced === `${third},${third},${third},0`, `after rebalancing the loads are ${balanced}`)
   })
-  await inRingOrder(stage, texts)
+  await inRingOrder(fixture, texts)
   expect(observer.left.length === 0, `members left the group: ${observer.left.join()}`)
 }

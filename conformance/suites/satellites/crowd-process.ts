@@ -15,10 +15,10 @@ interface Call {
 }
 
 /** Real satellites have processors of their own. Here they share those of the parents, and are to take little of them. */
-const frugal = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
+const nodeFlags = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 
 export async function forkCrowd(options: CrowdOptions): Promise<ForkedCrowd> {
-  const child = fork(import.meta.filename, { execArgv: frugal })
+  const child = fork(import.meta.filename, { execArgv: nodeFlags })
   const exited = once(child, 'exit')
   const waiting = new Map<number, (result: never) => void>()
   let calls = 0

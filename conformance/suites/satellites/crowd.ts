@@ -37,7 +37,7 @@ export async function startCrowd({ config, folder, ids, groups, traces }: CrowdO
   const parents = new Map<number, number>()
   const listeners = new Map<number, Listener>()
   const joining = new Map<number, Promise<unknown>>()
-  const lives: SatelliteLive[] = []
+  const running: SatelliteLive[] = []
 
   function logged(id: number, event: string, text: string): void {
     if (event === 'halted') process.stderr.write(`satellite ${id}: ${text}\n`)
@@ -61,7 +61,7 @@ export async function startCrowd({ config, folder, ids, groups, traces }: CrowdO
       ...(traces && { trace: path.join(folder, `${id}.jsonl`) }),
       log: (event, text) => logged(id, event, text),
     })
-    lives.push(live)
+    running.push(live)
   }
   const each = async <T>(value: (one: Listener) => T) =>
     Object.fromEntries([...listeners].map(([id, one]) => [id, value(one)]))
@@ -71,8 +71,8 @@ export async function startCrowd({ config, folder, ids, groups, traces }: CrowdO
     received: () => each(one => one.received),
     send: (id, text) => (listeners.get(id) as Listener).client.send(Buffer.from(text)),
     stop: async () => {
-      for (const one of lives) one.stop()
-      await Promise.all(lives.map(one => one.ended))
+      for (const one of running) one.stop()
+      await Promise.all(running.map(one => one.ended))
     },
   }
 }

@@ -1,40 +1,40 @@
 import { gap } from './listener.ts'
-import { inRingOrder, reportOf, type Stage, settled, underTraffic, waitFor } from './stage.ts'
+import { inRingOrder, reportOf, type Fixture, settled, underTraffic, waitFor } from './stage.ts'
 
-export async function parentIsKilled(stage: Stage): Promise<void> {
-  const { fleet, observer, expect } = stage
+export async function parentIsKilled(fixture: Fixture): Promise<void> {
+  const { fleet, observer, expect } = fixture
   const orphans = (await reportOf(fleet)).satellites.filter(one => one.parent === 1).map(one => one.node)
   const [before, left] = [observer.received.length, observer.left.length]
-  const texts = await underTraffic(stage, 'kill', async () => {
+  const texts = await underTraffic(fixture, 'kill', async () => {
     await waitFor('messages flow', () => observer.received.length > before + 2)
     await fleet.nodes[0]?.kill()
-    await settled(stage)
+    await settled(fixture)
     const last = Math.max(...orphans.map(id => fleet.adopted.get(id)?.at ?? 0))
     const delay = (last - ([...fleet.rings.values()].at(-1)?.at ?? 0)) / 1000
-    stage.tell(`${orphans.length} satellites were adopted ${delay.toFixed(1)} s after the new ring`)
+    fixture.note(`${orphans.length} satellites were adopted ${delay.toFixed(1)} s after the new ring`)
   })
-  await inRingOrder(stage, texts)
+  await inRingOrder(fixture, texts)
   expect(orphans.length > 0, 'node 1 had no satellites')
   expect(observer.left.length === left, `members left the group: ${observer.left.join()}`)
 }
 
 /** Messages may be lost then, but none is delivered twice, and whoever lacks one that another has is told so. */
-export async function allParentsRestart(stage: Stage): Promise<void> {
-  const { fleet, crowd, conf, observer, expect } = stage
+export async function allParentsRestart(fixture: Fixture): Promise<void> {
+  const { fleet, crowd, conf, observer, expect } = fixture
   const before = observer.received.length
-  const texts = await underTraffic(stage, 'restart', async () => {
+  const texts = await underTraffic(fixture, 'restart', async () => {
     await waitFor('messages flow', () => observer.received.length > before + 2)
     await Promise.all(fleet.nodes.map(node => node.kill()))
     await Promise.all(fleet.nodes.map(node => node.start()))
-    await settled(stage)
+    await settled(fixture)
   })
-  const everybody = async (holds: (received: readonly string[]) => boolean) =>
+  const allSatellites = async (holds: (received: readonly string[]) => boolean) =>
     Object.values(await crowd.received()).every(holds)
   await waitFor('all are in the group again', async () =>
     Object.values(await crowd.members()).every(count => count === conf.satellites.length),
   )
   await crowd.send(conf.satellites[0] as number, 'last')
-  await waitFor('all have received the last message', () => everybody(received => received.includes('last')))
+  await waitFor('all have received the last message', () => allSatellites(received => received.includes('last')))
   const all = Object.entries(await crowd.received()).map(([id, received]) => [id, received.slice(before)] as const)
   for (const [id, received] of all) {
     const messages = received.filter(text => text !== gap)

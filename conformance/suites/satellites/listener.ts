@@ -30,8 +30,8 @@ export async function listen(socket: string, group: string, pid = 1): Promise<Li
 }
 
 /** Whether the condition came to hold in time. */
-export async function until(holds: () => boolean | Promise<boolean>, patience = 60_000, pause = 50): Promise<boolean> {
-  for (const end = performance.now() + patience; performance.now() < end; await sleep(pause))
+export async function until(holds: () => boolean | Promise<boolean>, timeoutMs = 60_000, pause = 50): Promise<boolean> {
+  for (const end = performance.now() + timeoutMs; performance.now() < end; await sleep(pause))
     if (await holds()) return true
   return holds()
 }

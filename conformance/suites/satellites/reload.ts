@@ -5,13 +5,13 @@ import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { satelliteAddress, satellitePort } from './conf.ts'
 import { muster } from './fleet.ts'
 import { listen } from './listener.ts'
-import { reportOf, runs, type Stage, waitFor } from './stage.ts'
+import { reportOf, runs, type Fixture, waitFor } from './stage.ts'
 
 const id = 900
 
 /** `muster satellite` comes by a reload, serves its clients, leaves, returns, and is removed by a reload. */
-export async function comesAndGoes(stage: Stage): Promise<void> {
-  const { fleet, conf, expect } = stage
+export async function comesAndGoes(fixture: Fixture): Promise<void> {
+  const { fleet, conf, expect } = fixture
   const log: string[] = []
   const satellite = nodeProcess({
     ...{ id, verb: 'satellite', cli: muster, config: fleet.config, folder: fleet.folderOf(id), seed: 1 },
@@ -32,7 +32,7 @@ export async function comesAndGoes(stage: Stage): Promise<void> {
   try {
     fleet.rewrite({ ...conf, satellites: [...conf.satellites, 2] })
     await runs(
-      stage,
+      fixture,
       ['reload', '--state', fleet.folderOf(1)],
       4,
       /CF015: nodeid 2 is already used by the ring node op2/,
@@ -41,12 +41,12 @@ export async function comesAndGoes(stage: Stage): Promise<void> {
     await satellite.start()
     await relist([...conf.satellites, id])
     await attached()
-    await servesClients(stage, log)
-    await shutsDown(stage, satellite)
+    await servesClients(fixture, log)
+    await shutsDown(fixture, satellite)
     await waitFor('it has left', async () => watcher.members === 1 && (await state()) === 'absent')
 
     await satellite.start()
-    const idle = await unauthenticated(stage, satellite)
+    const idle = await unauthenticated(fixture, satellite)
     await attached()
     for (const socket of idle) socket.destroy()
     await relist(conf.satellites)
@@ -62,7 +62,7 @@ export async function comesAndGoes(stage: Stage): Promise<void> {
   }
 }
 
-async function servesClients({ fleet, conf, expect }: Stage, log: readonly string[]): Promise<void> {
+async function servesClients({ fleet, conf, expect }: Fixture, log: readonly string[]): Promise<void> {
   for (const node of [id, 4]) {
     const socket = fleet.socketOf(node)
     const [keys, { ring, satellites }] = [await readKeys({ socket }), await listNodes({ socket })]
@@ -80,7 +80,7 @@ async function servesClients({ fleet, conf, expect }: Stage, log: readonly strin
   expect(/^muster_satellite_quorate 1$.*^muster_satellite_parent [123]$/ms.test(metrics), metrics)
 }
 
-async function shutsDown({ fleet, expect }: Stage, satellite: NodeProcess): Promise<void> {
+async function shutsDown({ fleet, expect }: Fixture, satellite: NodeProcess): Promise<void> {
   const socket = fleet.socketOf(id)
   let agrees = false
   await trackShutdown({ socket, onShutdown: () => agrees })
@@ -93,7 +93,7 @@ async function shutsDown({ fleet, expect }: Stage, satellite: NodeProcess): Prom
 }
 
 /** More silent connections than the satellite holds, and one that is no parent. They stay open, and must not keep a parent out. */
-async function unauthenticated({ fleet }: Stage, satellite: NodeProcess): Promise<Socket[]> {
+async function unauthenticated({ fleet }: Fixture, satellite: NodeProcess): Promise<Socket[]> {
   const connect = () =>
     createConnection(satellitePort, satelliteAddress(fleet.network, id)).on('error', () => undefined)
   const counted = (name: string) => async () =>

@@ -6,14 +6,14 @@ import { type Fleet, muster } from './fleet.ts'
 import { type Listener, until } from './listener.ts'
 
 /** What the scenarios share, one after the other: three parents, node 4 that is none, and satellites in one group. */
-export interface Stage {
+export interface Fixture {
   readonly conf: FleetConf
   readonly fleet: Fleet
   readonly crowd: Crowd
   /** In the group, on node 4. */
   readonly observer: Listener
   readonly expect: (holds: boolean, what: string) => void
-  readonly tell: (line: string) => void
+  readonly note: (line: string) => void
 }
 
 export const group = 'scene'
@@ -28,7 +28,7 @@ export async function reportOf({ nodes }: Fleet, node = 2): Promise<SatellitesRe
 }
 
 /** Until the ring is whole, and parents and satellites agree on who has whom. */
-export function settled({ fleet, crowd, conf }: Pick<Stage, 'fleet' | 'crowd' | 'conf'>): Promise<void> {
+export function settled({ fleet, crowd, conf }: Pick<Fixture, 'fleet' | 'crowd' | 'conf'>): Promise<void> {
   return waitFor('all satellites are attached', async () => {
     const [{ active, parents, satellites }, own] = [await reportOf(fleet), await crowd.parents()]
     const agreed = satellites.filter(({ node, parent }) => parent !== undefined && own[node] === parent)
@@ -38,7 +38,7 @@ export function settled({ fleet, crowd, conf }: Pick<Stage, 'fleet' | 'crowd' | 
 }
 
 /** Runs `muster`, and checks its exit code and its output. */
-export function runs({ expect }: Stage, words: readonly string[], code: number, pattern: RegExp): Promise<string> {
+export function runs({ expect }: Fixture, words: readonly string[], code: number, pattern: RegExp): Promise<string> {
   return new Promise(resolve =>
     execFile(process.execPath, [muster, ...words], { timeout: 120_000 }, (error, out, err) => {
       const exit = error?.code ?? 0
@@ -50,7 +50,7 @@ export function runs({ expect }: Stage, words: readonly string[], code: number, 
 
 /** Runs `work` while the satellites send in turns. Resolves with the messages. */
 export async function underTraffic(
-  { crowd, conf, expect }: Stage,
+  { crowd, conf, expect }: Fixture,
   name: string,
   work: () => Promise<void>,
 ): Promise<string[]> {
@@ -67,7 +67,7 @@ export async function underTraffic(
 }
 
 /** Every satellite has received these, and all before them, as node 4 has: once, in order, and without a gap. */
-export async function inRingOrder({ crowd, observer, expect, tell }: Stage, texts: readonly string[]): Promise<void> {
+export async function inRingOrder({ crowd, observer, expect, note }: Fixture, texts: readonly string[]): Promise<void> {
   const order = observer.received
   await waitFor('node 4 has received all messages', () => texts.every(text => order.includes(text)))
   await until(async () => Object.values(await crowd.received()).every(one => one.length >= order.length))
@@ -75,5 +75,5 @@ export async function inRingOrder({ crowd, observer, expect, tell }: Stage, text
   const all = Object.entries(await crowd.received())
   for (const [id, received] of all)
     expect(received.join() === order.join(), `satellite ${id} received ${received.join()}, not ${order.join()}`)
-  tell(`${texts.length} messages, ${all.length * texts.length} deliveries in the ring's order`)
+  note(`${texts.length} messages, ${all.length * texts.length} deliveries in the ring's order`)
 }

@@ -13,7 +13,7 @@ import { allParentsRestart, parentIsKilled } from './failures.ts'
 import { createFleet } from './fleet.ts'
 import { listen } from './listener.ts'
 import { comesAndGoes } from './reload.ts'
-import { group, type Stage, settled, waitFor } from './stage.ts'
+import { group, type Fixture, settled, waitFor } from './stage.ts'
 
 const conf: FleetConf = {
   ring: [1, 2, 3, 4],
@@ -22,7 +22,7 @@ const conf: FleetConf = {
   token: Number(process.env.MUSTER_TOKEN ?? 3_000),
 }
 
-const scenarios: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
+const scenarios: Readonly<Record<string, (fixture: Fixture) => Promise<void>>> = {
   'move, drain and rebalance': commands,
   'a satellite comes and goes by reload': comesAndGoes,
   'a parent is killed': parentIsKilled,
@@ -33,11 +33,11 @@ const scenarios: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
 export async function satellitesLive(): Promise<SuiteResult> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-satellites-'))
   const [told, log] = [[] as string[], [] as string[]]
-  const wrong = new Map<string, string[]>()
+  const problems = new Map<string, string[]>()
   let [name, looks, played] = ['the start', 0, 0]
   const expect = (holds: boolean, what: string) => {
     looks++
-    if (!holds) wrong.set(name, [...(wrong.get(name) ?? []), what])
+    if (!holds) problems.set(name, [...(problems.get(name) ?? []), what])
   }
   const fleet = createFleet({
     ...conf,
@@ -58,7 +58,7 @@ export async function satellitesLive(): Promise<SuiteResult> {
     for (const [next, scenario] of Object.entries(scenarios)) {
       name = next
       played++
-      await scenario({ conf, fleet, crowd, observer, expect, tell: line => told.push(`${name}: ${line}`) })
+      await scenario({ conf, fleet, crowd, observer, expect, note: line => told.push(`${name}: ${line}`) })
     }
   } catch (error) {
     expect(false, (error as Error).message)
@@ -73,12 +73,12 @@ export async function satellitesLive(): Promise<SuiteResult> {
   const judgement = conform(traces, await lawsOf(program))
   expect(judgement.judgement === 'accepted', report(judgement))
   told.push(report(judgement).trim().replace(/\n */g, '; '))
-  if (wrong.size === 0) rmSync(folder, { recursive: true })
+  if (problems.size === 0) rmSync(folder, { recursive: true })
   else {
     writeFileSync(path.join(folder, 'nodes.log'), log.join('\n'))
     told.push(`traces and logs are in ${folder}`)
   }
-  const failures = [...wrong].map(([name, lines]) => ({ name, lines: lines.slice(0, 20) }))
+  const failures = [...problems].map(([name, lines]) => ({ name, lines: lines.slice(0, 20) }))
   const all = Math.max(played, 1) + 1
   return { suite: 'satellites', matched: all - failures.length, played: all, looks, failures, leftOut: [], told }
 }

@@ -17,7 +17,7 @@ export interface LabSuite {
   readonly scenarios: readonly Scenario[]
   readonly compared: readonly Compared[]
   /** What runs on every change. */
-  readonly telling: string
+  readonly defaultScenarios: string
   readonly nightlyStacks: string
   /** How many run at once. */
   readonly labs: number
@@ -44,7 +44,7 @@ const packages: Readonly<Record<string, string>> = {
 
 /** Runs the scenarios that the environment selects, each in a lab of its own. */
 export async function labSuite(given: LabSuite): Promise<SuiteResult> {
-  const { suite, telling, nightlyStacks } = given
+  const { suite, defaultScenarios, nightlyStacks } = given
   const { CI, MUSTER_NIGHTLY, MUSTER_STACKS, MUSTER_SCENARIOS, MUSTER_KEEP } = process.env
   const obstacle = obstacleTo(given.packages)
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
@@ -54,7 +54,7 @@ export async function labSuite(given: LabSuite): Promise<SuiteResult> {
     const stacks = (MUSTER_STACKS ?? (MUSTER_NIGHTLY ? nightlyStacks : 'muster'))
       .split(',')
       .map(name => stackOf(name, given))
-    runs = planOf(given, stacks, (MUSTER_SCENARIOS ?? (MUSTER_NIGHTLY ? 'all' : telling)).split(','))
+    runs = planOf(given, stacks, (MUSTER_SCENARIOS ?? (MUSTER_NIGHTLY ? 'all' : defaultScenarios)).split(','))
   } catch (error) {
     return cannotRun(suite, (error as Error).message)
   }
@@ -67,7 +67,7 @@ export async function labSuite(given: LabSuite): Promise<SuiteResult> {
     if (!comparison) continue
     const { differences: lines, looks } = comparison
     results.push({ name: `${scenario.name} of ${stack.name} beside Pacemaker's`, lines, looks })
-    told.push(`${stack.name}: ${comparison.told} compared with Pacemaker's`)
+    told.push(`${stack.name}: ${comparison.summary} compared with Pacemaker's`)
   }
   const failures = results.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
   if (failures.length === 0 && !MUSTER_KEEP) rmSync(folder, { recursive: true })

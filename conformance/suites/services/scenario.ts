@@ -35,7 +35,7 @@ export interface Differences {
   readonly differences: readonly string[]
   readonly looks: number
   /** What was compared. */
-  readonly told: string
+  readonly summary: string
 }
 
 export function compared<T>(

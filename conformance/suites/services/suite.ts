@@ -7,11 +7,11 @@ import { fencing } from './scenarios/fencing.ts'
 import { maintenance } from './scenarios/maintenance.ts'
 
 const scenarios = [...maintenance, ...changes, ...fencing, ...agents]
-const telling =
+const defaultScenarios =
   'agent_calls,pair_forgets/2,unseen_node/3,state_deleted/3,fence_from_one/3,fence_miswired/2,cloned_ext4/3'
 
 /** Real services under Debian's agents, on Muster and on Pacemaker, checked by an observer outside the cluster. */
 export function services(): Promise<SuiteResult> {
   const compared = [comparedCalls(agentCalls)]
-  return labSuite({ suite: 'services', scenarios, compared, telling, nightlyStacks: 'muster,pacemaker', labs: 8 })
+  return labSuite({ suite: 'services', scenarios, compared, defaultScenarios, nightlyStacks: 'muster,pacemaker', labs: 8 })
 }

@@ -108,14 +108,14 @@ async function manualWiped(sites: Sites): Promise<void> {
 }
 
 type Fault = (sites: Sites, host: Host) => Promise<() => Promise<unknown>>
-const cutting =
+const linkFault =
   (links: (host: Host, other: Host) => readonly (readonly [Host, Host])[]): Fault =>
   async (sites, host) => {
     for (const other of sites.lab.hosts.filter(one => one !== host))
       for (const [from, to] of links(host, other)) sites.lab.bridge.drop(from.id, to.id)
     return async () => sites.lab.bridge.heal()
   }
-const ending =
+const signalFault =
   (signal: 'KILL' | 'TERM', wipe: boolean): Fault =>
   async (sites, host) => {
     await host.signal('member', signal)
@@ -127,15 +127,15 @@ const ending =
   }
 
 const faults: Readonly<Record<string, Fault>> = {
-  isolated: cutting((host, other) => [
+  isolated: linkFault((host, other) => [
     [host, other],
     [other, host],
   ]),
-  deaf: cutting((host, other) => [[other, host]]),
-  mute: cutting((host, other) => [[host, other]]),
-  killed: ending('KILL', false),
-  wiped: ending('KILL', true),
-  'shut down': ending('TERM', false),
+  deaf: linkFault((host, other) => [[other, host]]),
+  mute: linkFault((host, other) => [[host, other]]),
+  killed: signalFault('KILL', false),
+  wiped: signalFault('KILL', true),
+  'shut down': signalFault('TERM', false),
   paused: async (_, host) => {
     await host.signal('member', 'STOP')
     return () => host.signal('member', 'CONT')

@@ -10,7 +10,7 @@ import { Sites } from './sites.ts'
 
 const suite = 'sites'
 /** What runs on every change. */
-const telling = [
+const defaultScenarios = [
   'member_moves',
   'documented',
   'bids',
@@ -35,7 +35,7 @@ export async function sites(): Promise<SuiteResult> {
   const { MUSTER_NIGHTLY, MUSTER_SITES, MUSTER_LABS, MUSTER_KEEP } = process.env
   const missing = missingForNamespaces('nft', 'corosync', 'pacemakerd', 'crm_ticket', 'redis-server', 'openssl', 'pcs')
   if (missing !== undefined) return skipped(suite, missing)
-  const names = MUSTER_SITES?.split(',') ?? (MUSTER_NIGHTLY ? Object.keys(scenarios) : telling)
+  const names = MUSTER_SITES?.split(',') ?? (MUSTER_NIGHTLY ? Object.keys(scenarios) : defaultScenarios)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-sites-'))
   const outcomes: Outcome[] = []
   const queue = names.values()

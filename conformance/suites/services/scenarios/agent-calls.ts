@@ -54,7 +54,7 @@ export function stepRecorder(c: Cluster, record: Map<string, Call[]>): (name: st
 export function comparedCalls(scenarioOf: typeof agentCalls): Compared {
   return compared(scenarioOf, (ours, theirs) => {
     const { calls, variables, differences } = compareCalls(ours, theirs)
-    return { differences, looks: variables, told: `${calls} agent calls with ${variables} variables` }
+    return { differences, looks: variables, summary: `${calls} agent calls with ${variables} variables` }
   })
 }
 
