@@ -3,14 +3,14 @@ import { fileURLToPath } from 'node:url'
 import { connectGroup, type GroupClient, type GroupEvent, type Member as Process } from '../../src/client/index.ts'
 import { nsenterArgs } from './namespaces.ts'
 
-/** A process in a group, on a real or a Muster node. */
+/** A member of a process group on a corosync or Muster node, which records the events that it receives. */
 export interface RecordingClient {
   readonly node: number
-  /** What it was told, one word each. */
+  /** The received events, each as one line of `formatEvent`. */
   readonly told: readonly string[]
-  /** In the order of the calls. */
+  /** Messages are sent in the order of the calls. */
   readonly send: (body: Uint8Array) => void
-  /** Goes without a word. */
+  /** Disconnects without leaving the group first. */
   readonly close: () => Promise<void>
 }
 
@@ -66,7 +66,7 @@ export async function controlSocketClient(node: number, socket: string, group: s
   }
 }
 
-/** An event as one line that is the same for whoever is told the same. Large bodies are told by size and sum. */
+/** Formats an event as one line that is equal at all receivers. A long body is shown by its start, size and checksum. */
 export function formatEvent(event: GroupEvent): string {
   const names = (all: readonly (Process & { readonly reason?: string })[]) =>
     all

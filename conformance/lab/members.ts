@@ -10,7 +10,7 @@ import { type RecordingClient, controlSocketClient, libcpgClient } from './group
 import { nsenterArgs } from './namespaces.ts'
 import type { Network } from './network.ts'
 
-/** How a node sees its cluster, in the words of corosync-quorumtool. */
+/** A node's view of membership and quorum, with the fields of corosync-quorumtool. */
 export interface Seen {
   readonly members: readonly number[]
   readonly ring: string
@@ -22,13 +22,13 @@ export interface Seen {
   readonly flags: string
 }
 
-/** A link of knet to another node. */
+/** A knet link to another node. */
 export interface Link {
   readonly node: number
   readonly link: number
 }
 
-/** A node of the ring that can be started, stopped and asked; its state stays on disk between its lives. */
+/** A ring node that can be started, stopped and queried. Its state on disk survives restarts. */
 export interface Member {
   readonly node: number
   readonly real: boolean
@@ -37,22 +37,22 @@ export interface Member {
   readonly up: () => boolean
   /** Resolves when the process is gone. */
   readonly gone: () => Promise<void>
-  /** `undefined` while it does not answer. */
+  /** Queries the node's view; `undefined` if it does not answer. */
   readonly see: () => Promise<Seen | undefined>
-  /** None while it does not answer. */
+  /** Empty if the node does not answer. */
   readonly linksUp: () => Promise<readonly Link[]>
-  /** An operator asks for so many votes to be expected, or for a node to have so many: `false` when votequorum refuses it. */
+  /** `expect` sets the expected votes, and `revote` the votes of a node. Both return `false` if votequorum refuses. */
   readonly expect: (votes: number) => Promise<boolean>
   readonly revote: (node: number, votes: number) => Promise<boolean>
-  /** An operator ends wait_for_all, on all nodes that this one reaches. */
+  /** Cancels wait_for_all on all nodes that this one reaches. */
   readonly release: () => Promise<boolean>
-  /** It reads its configuration again; of corosync, all that it reaches do. */
+  /** Reloads the configuration. On corosync, all nodes that this one reaches reload it too. */
   readonly reload: () => Promise<boolean>
-  /** A new client on it, on its way into this group. */
+  /** Starts a client on this node, which joins the group. */
   readonly person: (group: string) => Promise<RecordingClient>
-  /** What it logged so far. */
+  /** The node's log so far. */
   readonly log: () => string
-  /** What its log says that it should not. */
+  /** The log lines that report errors. */
   readonly complaints: () => readonly string[]
 }
 
@@ -60,7 +60,7 @@ abstract class Process {
   protected child: ChildProcess | undefined
   #gone: Promise<void> = Promise.resolve()
 
-  /** Of the process that runs; of a real member the daemon itself. */
+  /** The process id of the daemon, or 0 before its first start. */
   pid(): number {
     return this.child?.pid ?? 0
   }
@@ -82,7 +82,7 @@ abstract class Process {
   }
 }
 
-/** What a daemon says when it was sent something that it should not have been; and what it says of the machine below. */
+/** corosync's log lines about invalid input or internal errors, and those that only concern the test machine. */
 const errorPattern = /assert|segfault|sanity|malformed|invalid|corrupt|crit\b|alert/i
 const harmlessPattern = /sched|memlock|watchdog/i
 
@@ -155,7 +155,7 @@ export class RealMember extends Process implements Member {
       })),
     )
   }
-  /** Whether a tool on this node did it. */
+  /** Runs a tool on this node, and returns whether it succeeded. */
   async #ask(...command: readonly string[]): Promise<boolean> {
     try {
       execFileSync('nsenter', nsenterArgs(this.child?.pid, ...command), {
@@ -167,7 +167,7 @@ export class RealMember extends Process implements Member {
       return false
     }
   }
-  /** All its lives, as corosync has it; with stamps in UTC. */
+  /** corosync's log file, across restarts, with timestamps in UTC. */
   log(): string {
     return read(path.join(this.#folder, 'log/corosync.log'))
   }
@@ -189,7 +189,7 @@ export class RealMember extends Process implements Member {
     return libcpgClient(this.node, this.child?.pid ?? 0, group)
   }
 
-  /** A quorum device with this name, that casts its vote on this node from now on; or that is there and never does. */
+  /** Registers a quorum device on this node, which always or never casts its vote. */
   device(name: string, votes: 'always' | 'never'): ChildProcess {
     const command = nsenterArgs(this.child?.pid, 'python3', deviceProgram, name, votes)
     const out = openSync(path.join(this.#folder, 'device'), 'a')
@@ -207,16 +207,16 @@ export class RealMember extends Process implements Member {
 }
 
 export interface MusterOptions {
-  /** It does as corosync 3.1 does, where that is not what the manual says. */
+  /** The node behaves as corosync 3.1 does where that differs from corosync's manual. */
   readonly likeCorosync: boolean
-  /** It records a trace. */
+  /** The node records a trace. */
   readonly recorded: boolean
   readonly corosyncIpc: boolean
-  /** The group with views that it has, and the nodes that take part in it. */
+  /** The node's group with views, and the nodes that take part in it. */
   readonly views?: { readonly group: string; readonly nodes: readonly number[] }
 }
 
-/** `muster node` in the same place. */
+/** `muster node` in a network namespace of its own. */
 export class MusterMember extends Process implements Member {
   readonly real = false
   readonly node: number
@@ -299,12 +299,12 @@ export class MusterMember extends Process implements Member {
     const answer = (await ask(this.socket(), request)) as unknown as QuorumAnswer
     return 'result' in answer && answer.result === 'Ok'
   }
-  /** All its lives, when it is recorded. */
+  /** The trace of all incarnations, if the node is `recorded`. */
   traceFile(): string {
     return path.join(this.#folder, 'trace.jsonl')
   }
 
-  /** Where clients on this node speak to it. */
+  /** The path of the node's control socket. */
   socket(): string {
     return controlPath(this.#folder)
   }
@@ -323,7 +323,7 @@ export class MusterMember extends Process implements Member {
   }
 }
 
-/** What `corosync-quorumtool -s` printed; `undefined` when it could not reach its daemon. */
+/** Parses the output of `corosync-quorumtool -s`; `undefined` if the tool could not reach its daemon. */
 export function readQuorumtool(text: string): Seen | undefined {
   const field = (name: string) => new RegExp(`^${name}:[ \\t]+(\\S+)`, 'm').exec(text)?.[1]
   const ring = field('Ring ID')

@@ -40,7 +40,7 @@ export function missingForNamespaces(...programs: readonly string[]): string | u
   }
 }
 
-/** The same for a ring with real corosync nodes. */
+/** Why this machine cannot run a ring of corosync nodes with these further programs, if it cannot. */
 export function missingHere(...more: readonly string[]): string | undefined {
   return missingForNamespaces('corosync', 'corosync-quorumtool', 'unshare', 'nsenter', 'python3', ...more)
 }

@@ -3,11 +3,11 @@ import { once } from 'node:events'
 import { addNamespace, ip, removeNamespace, runIn } from './namespaces.ts'
 
 /**
- * One network namespace for each node behind a router's, where packets between them are dropped. Nothing leaves them. Every
- * name begins with `prefix`. Needs root.
+ * One network namespace per node, connected through a router namespace that can drop packets. No packet leaves them. All namespace names
+ * begin with `prefix`. Needs root.
  */
 export class Network {
-  /** Each is a network of its own, through the same router. */
+  /** The link numbers. Each link is a separate IP network through the same router. */
   readonly links: readonly number[]
   readonly #prefix: string
   readonly #nodes: readonly number[]
@@ -35,14 +35,14 @@ export class Network {
     return `${net(link)}.${node}.2`
   }
 
-  /** Only nodes of one group reach each other; at once. */
+  /** Partitions the network atomically, so that only nodes of the same group reach each other. */
   split(groups: readonly (readonly number[])[]): void {
     const apart = groups.flatMap((one, a) =>
       groups.flatMap((other, b) => (a === b ? [] : one.map(from => [from, other] as const))),
     )
     this.#cut(apart.flatMap(([from, others]) => others.map(to => [from, to] as const)))
   }
-  /** The two nodes of each pair do not reach each other, all others do; at once. */
+  /** Atomically cuts the connection within each pair, and restores all others. */
   part(pairs: readonly (readonly [number, number])[]): void {
     this.#cut(pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]))
   }
@@ -56,7 +56,7 @@ export class Network {
   heal(): void {
     this.#cut([])
   }
-  /** The probability with which a packet is lost. */
+  /** Drops each packet with this probability. */
   loss(probability: number): void {
     this.#tables('-F', 'LOSS')
     if (probability > 0)
@@ -65,11 +65,11 @@ export class Network {
       )
   }
 
-  /** Packets from one node to another that fit these words of iptables are dropped, until `loss` is set anew. */
+  /** Drops the packets from one node to another that match these iptables arguments, until the next call of `loss`. */
   drop(from: number, to: number, ...filter: readonly string[]): void {
     this.#tables('-A', 'LOSS', '-s', this.address(from), '-d', this.address(to), ...filter, '-j', 'DROP')
   }
-  /** Of packets that fit, only the first gets through. */
+  /** Like `drop`, but lets the first matching packet through. */
   once(from: number, to: number, ...filter: readonly string[]): void {
     const rule = ['-A', 'LOSS', '-s', this.address(from), '-d', this.address(to), ...filter]
     this.#tables(...rule, '-m', 'recent', '--name', 'once', '--rcheck', '-j', 'DROP')
@@ -80,14 +80,14 @@ export class Network {
     const counter = '/sys/class/net/eth0/statistics/tx_packets'
     return Number(runIn(this.of(node), 'cat', counter))
   }
-  /** What tcpdump's expression `fitting` lets through on the way from a node, as a capture of so many packets. */
+  /** Captures this many packets that match a tcpdump filter at the router's port of a node, on link 0. Returns a pcap file. */
   capture(node: number, filter: string, packets: number, ...options: readonly string[]): Uint8Array {
     return execFileSync('ip', [...this.#tcpdump(node), ...options, '-c', String(packets), '-w', '-', filter], {
       timeout: 5000,
       stdio: ['ignore', 'pipe', 'ignore'],
     })
   }
-  /** Looks from now on; `seen` ends with the first packet that fits, or after so many milliseconds. */
+  /** Resolves once tcpdump listens. `seen` resolves at the first packet that matches the filter, or at the timeout. */
   async watch(node: number, filter: string, timeoutMs: number): Promise<{ readonly seen: Promise<void> }> {
     const child = spawn('ip', [...this.#tcpdump(node), '-c', '1', '-w', '/dev/null', filter], {
       timeout: timeoutMs,
@@ -125,7 +125,7 @@ export class Network {
     ip('-n', own, 'route', 'add', link === 0 ? 'default' : `${net(link)}.0.0/16`, 'via', gateway)
   }
 
-  /** One load of the whole table: no packet sees half of it. */
+  /** Replaces all cuts atomically. */
   #cut(pairs: readonly (readonly [number, number])[], links = this.links): void {
     const rules = links.flatMap(link =>
       pairs.map(([from, to]) => `-A CUT -s ${this.address(from, link)} -d ${this.address(to, link)} -j DROP`),

@@ -11,17 +11,17 @@ import { Network } from './network.ts'
 /** How long nodes may take to agree after a fault, in milliseconds. */
 const timeoutMs = 25_000
 
-/** What corosync.conf says of votes: lines for the section `quorum`, and `quorum_votes` of nodes that have it. */
+/** The quorum settings of corosync.conf: the lines of the section `quorum`, and `quorum_votes` by node. */
 export interface Setup {
   readonly quorum?: readonly string[]
   readonly votes?: ReadonlyMap<number, number>
 }
-/** `token`: milliseconds. `debug`: what corosync logs. `views`: a group with views that Muster nodes have. */
+/** `token` is in milliseconds, `debug` turns on corosync's debug log, and `views` names the Muster nodes' group with views. */
 export interface RingOptions extends Setup, Partial<Omit<MusterOptions, 'views'>> {
   readonly token?: number
   readonly views?: string
   readonly debug?: boolean
-  /** Without it the ring speaks udpu. */
+  /** Without it the ring uses udpu. */
   readonly knet?: KnetSetup | undefined
 }
 
@@ -42,10 +42,10 @@ export function describeTransport(knet: KnetSetup | undefined): string {
     .join(' ')
 }
 
-/** Of this process, so that several can be there at once. */
+/** Counts the rings of this process, so that their namespaces get different names. */
 let rings = 0
 
-/** A cluster of real corosync and Muster nodes, and what is done to it. */
+/** A cluster of corosync and Muster nodes in network namespaces, with fault injection. */
 export class Ring {
   readonly members: ReadonlyMap<number, Member>
   readonly #network: Network
@@ -56,7 +56,7 @@ export class Ring {
   #knet: KnetSetup | undefined
   #setup: Setup = {}
   #groups: readonly (readonly number[])[]
-  /** Comparisons between what nodes show. */
+  /** The number of node views that have been compared. */
   looks = 0
 
   constructor(
@@ -104,7 +104,7 @@ export class Ring {
     this.members = new Map(members.map(one => [one.node, one]))
   }
 
-  /** Writes corosync.conf anew, for whoever reads it from now on; gives its text. */
+  /** Rewrites corosync.conf for later starts and reloads, and returns its text. */
   configure(setup: Setup): string {
     this.#setup = setup
     const text = this.#confOf(setup)
@@ -112,7 +112,7 @@ export class Ring {
     return text
   }
 
-  /** Writes another key, cipher and hash for the next reload; gives the key. */
+  /** Writes a new key, cipher and hash for the next reload, and returns the key. */
   rekey(crypto: Crypto): Uint8Array {
     this.#knet = { ...this.#knet, ...crypto }
     this.configure(this.#setup)
@@ -144,7 +144,10 @@ export class Ring {
     return this.#network
   }
 
-  /** What each node shows once it sees just its own side; whether they agree on the votes is not asked. */
+  /**
+   * Waits until the membership of each running node is its partition, and returns the views. Votes are not compared. After the timeout,
+   * nodes with another membership are omitted.
+   */
   async parted(): Promise<ReadonlyMap<number, Seen>> {
     const deadline = Date.now() + timeoutMs
     for (;;) {
@@ -161,10 +164,7 @@ export class Ring {
     }
   }
 
-  /**
-   * What each node shows once it sees just its own side, and for `still` milliseconds no ring is formed any more. `undefined` when
-   * they do not get there.
-   */
+  /** Like `parted`, but also waits until no new ring has formed for `quietMs`. Returns `undefined` after the timeout. */
   async stable(quietMs: number): Promise<ReadonlyMap<number, Seen> | undefined> {
     const deadline = Date.now() + timeoutMs
     for (;;) {
@@ -179,8 +179,8 @@ export class Ring {
   }
 
   /**
-   * Waits until each node that is up sees just those it can reach, and all of one side show the same ring and the same votes.
-   * When they do not get there: what differs, and the last that each node logged.
+   * Waits until the membership of each running node is its partition, and all nodes of a partition show the same ring and votes. After the
+   * timeout, returns the differences and the end of each node's log.
    */
   async settled(paused: ReadonlySet<number> = new Set()): Promise<string[]> {
     const deadline = Date.now() + timeoutMs
@@ -216,7 +216,7 @@ export class Ring {
     return found
   }
 
-  /** Which daemons are not there although nobody stopped them, and what logs say that they should not. */
+  /** Lists the `expected` nodes that are not running, and the errors in all logs. */
   complaints(expected: ReadonlySet<number>): string[] {
     return [...this.members.values()].flatMap(one => [
       ...(expected.has(one.node) && !one.up() ? [`node ${one.node} died`] : []),

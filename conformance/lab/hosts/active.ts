@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 
 /**
- * What is active on the host with this first process, according to the kernel: floating addresses, `nginx`, `ext4` for a
+ * The active resources of the host whose init process is in `pidFile`, as the kernel shows them: floating addresses, `nginx`, `ext4` for a
  * mount on /run/data, `stateful.promoted`, and each Witness as `NAME` and `NAME.promoted`.
  */
 export function activeOn(pidFile: string): readonly string[] {
@@ -17,7 +17,7 @@ export function activeOn(pidFile: string): readonly string[] {
       ...readdirSync(`${proc}/root/run/witness`),
     ]
   } catch (error) {
-    // Any other error must not pass for a host that is off.
+    // Only these errors mean that the host is off.
     if (['ENOENT', 'ESRCH', 'EINVAL', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) return []
     throw error
   }

@@ -42,7 +42,7 @@ export class Bridge {
   isolate(id: number): void {
     this.#nft(...['iifname', 'oifname'].map(side => `add rule bridge lab cuts ${side} p${id} drop`))
   }
-  /** Drops what matches this nftables expression on its way from other hosts to this one. */
+  /** Drops the frames from other hosts to this one that match an nftables expression. */
   dropTo(id: number, match: string): void {
     this.#nft(`add rule bridge lab cuts oifname p${id} ${match} drop`)
   }
@@ -56,7 +56,7 @@ export class Bridge {
     removeNamespace(this.namespace)
   }
 
-  /** One transaction: no frame sees half of it. */
+  /** Applies the commands atomically. */
   #nft(...commands: readonly string[]): void {
     runIn(this.namespace, 'nft', commands.join('; '))
   }

@@ -11,7 +11,7 @@ import { command, type Exit } from './command.ts'
 const confined = ['setpriv', '--bounding-set', '-sys_boot,-sys_time,-sys_module,-sys_nice']
 const environment = ['env', '-i', 'PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/run', 'LC_ALL=C.UTF-8']
 
-/** What an administrator installs. They start empty; `init` mounts them. */
+/** The folders that an administrator installs files in. They start empty; `init` mounts them. */
 export const localFolders = ['etc/muster', 'etc/default', 'etc/systemd/system', 'usr/local/sbin']
 
 /**
@@ -38,11 +38,11 @@ export class Host {
     return this.#init !== undefined
   }
 
-  /** Where a file below /var or in `localFolders` is outside the host, with or without power. */
+  /** The path, outside the host, of a file below /var or in `localFolders`. It is valid with or without power. */
   disk(file: string): string {
     return path.join(this.#lab, this.name, file)
   }
-  /** Where any file of the running host is outside it. */
+  /** The path, outside the host, of any file of the running host. */
   file(file: string): string {
     if (this.#init === undefined) throw new Error(`${this.name} is off`)
     return `/proc/${this.#init}/root${file}`

@@ -16,7 +16,7 @@ let made = 0
 
 /** Hosts on a bridge, with a power switch and an observer. Any number of labs can run at once. */
 export class Lab {
-  /** Has the disks, and `journal` with all that was done and observed. */
+  /** Contains the hosts' disks, and the file `journal`, which logs all actions and observations. */
   readonly folder: string
   readonly bridge: Bridge
   readonly hosts: readonly Host[]
@@ -102,7 +102,7 @@ export class Lab {
   }
 }
 
-/** Hosts and observers end with this process by themselves; the names of their namespaces would stay. */
+/** Hosts and observers exit with this process, but their named network namespaces have to be removed. */
 function removeNamespacesAtExit(): void {
   process.once('exit', () => {
     for (const bridge of open) bridge.remove()

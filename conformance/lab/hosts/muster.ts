@@ -62,7 +62,7 @@ export function replaceOverSocket(host: Host, cib: string): Promise<boolean> {
   )
 }
 
-/** Over the control socket: to poll with the command would cost more than the cluster does. */
+/** Uses the control socket, because polling with the command would cost more processor time than the cluster does. */
 async function statusOf(host: Host): Promise<Status> {
   const answer = await ask(host.file(`${state}/control`), { do: 'resources' })
   const { quorate, settled, nodes, resources } = answer as unknown as ResourcesStatus

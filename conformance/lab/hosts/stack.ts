@@ -24,7 +24,7 @@ export interface Stack {
   readonly conform?: (hosts: readonly Host[]) => Promise<Conformance | undefined>
 }
 
-/** What a node believes. Scenarios wait for it; what is active where they take from the observer. */
+/** A node's own view of the cluster. Scenarios wait for it, but take the placement of resources from the observer. */
 export interface Status {
   /** Quorate, with no transition in progress. */
   readonly idle: boolean

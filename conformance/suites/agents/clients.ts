@@ -16,7 +16,7 @@ export interface Dialect {
   readonly rows: string
 }
 
-/** A host accepted writes at least from the answer to the first until the sending of the last, and refused none between. */
+/** A period in which a host was writable: from the answer to its first write until the sending of its last, with none refused. */
 interface Term {
   readonly host: Host
   readonly from: number
@@ -37,7 +37,7 @@ export class Clients {
   #longestGap = 0
   #closed = false
 
-  /** `target`: where rows go, asked for each. */
+  /** `target` is called for each row, and returns the address to insert it at. */
   constructor(lab: Lab, dialect: Dialect, target: () => string = () => address) {
     this.#lab = lab
     this.#dialect = dialect

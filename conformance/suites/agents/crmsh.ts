@@ -59,7 +59,7 @@ export const crmsh: Scenario = {
   },
 }
 
-/** What the wrappers must not pass off as done. op2 is off. */
+/** Commands that the wrappers must refuse rather than report as done. op2 is off. */
 async function refusals(c: Cluster, shell: Shell): Promise<void> {
   const query = 'cibadmin -Q -o configuration'
   const before = await shell.run(query)

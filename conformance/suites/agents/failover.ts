@@ -12,13 +12,13 @@ export interface Database {
   readonly synchronous: boolean
   /** Before the cluster starts. */
   readonly create: (c: Cluster) => Promise<void>
-  /** What the operator does to a failed primary before it joins again. */
+  /** Repairs a failed primary before it joins again, as an operator would. */
   readonly rebuild?: (host: Host, primary: Host) => Promise<void>
   /** The replicas that could take over; none until both replicate. */
   readonly successors: (c: Cluster, primary: Host) => Promise<readonly Host[]>
   /** Makes the first failover harder, and returns what to check after it. */
   readonly handicap?: (c: Cluster, clients: Clients) => Promise<() => Promise<void>>
-  /** Promotes a replica behind the cluster's back. */
+  /** Promotes a replica without the cluster's knowledge. */
   readonly promote: (host: Host) => Promise<void>
 }
 

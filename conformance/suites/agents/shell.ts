@@ -60,7 +60,7 @@ export class Shell {
     return host.log('agent-calls').split(`${resource}\t${action}\t`).length - 1
   }
 
-  /** Has `old` fail on op2 until it is given up there and runs elsewhere. The fault is then repaired. */
+  /** Makes `old` fail on op2 until it moves to another node, and then removes the fault. */
   async breakOld(): Promise<void> {
     const c = this.#c
     c.inject('old-start-op2', 'echo "ocf-exit-reason:the disk is full" >&2; exit 1')

@@ -129,7 +129,7 @@ export const statusCalls: readonly string[] = [
 
 const spare = 'id="spare" class="ocf" provider="lab" type="Witness"'
 
-/** What pcs, crmsh and operators' scripts call. These run last, since they clear the failure. */
+/** The calls that pcs, crmsh and operators' scripts make. These run last, since they clear the failure. */
 export const operatorCalls: readonly string[] = `
 crm_mon -1 -r -f | sed -n '/nodes configured/,$p'
 crm_mon -1 -A | sed -n '/^Active/,$p'

@@ -21,7 +21,7 @@ const configuration: Configuration = {
   attributes: { 2: { standby: 'on' }, 3: { standby: 'on' } },
 }
 
-/** The same calls on both stacks must give the same standard output and exit code. Error messages differ in their words. */
+/** The same calls on both stacks must give the same standard output and exit code. The text of error messages may differ. */
 export function tools(): Compared {
   return compared<string>(scenarioOf, (ours, theirs) => ({
     looks: theirs.size,

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { readBoothConf } from '../../../src/formats/booth/booth-conf.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 
-/** The machine on which boothd was asked: its host names, and its keys. */
+/** The host names and key files of the machine on which boothd's verdicts were recorded. */
 const hosts: Readonly<Record<string, string>> = {
   ...{ 'site-a': '127.0.0.11', 'site-b': '127.0.0.12', 'arb-c': '127.0.0.13' },
   localhost: '127.0.0.1',

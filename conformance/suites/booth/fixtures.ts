@@ -47,7 +47,7 @@ ssize_t recvmsg(int socket, struct msghdr *message, int flags) {
 
 let shim: Buffer | undefined
 
-/** Compiles once, since that holds all scenarios up. */
+/** Compiles only once, since the compiler blocks all scenarios of this process. */
 export function buildShim(file: string): void {
   if (shim) writeFileSync(file, shim)
   else execFileSync('gcc', ['-shared', '-fPIC', '-xc', '-o', file, '-'], { input: netlinkEnd })

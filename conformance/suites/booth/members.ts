@@ -15,7 +15,7 @@ export const port = 19_929
 /** boothd reads 64 bytes of an authfile, and does not trim a binary key. */
 export const key: Buffer = Buffer.from(`${'\xf0'.repeat(63)}\n`, 'latin1')
 export const times = 'expire = 8000ms\nrenewal-freq = 2500ms\ntimeout = 600ms\nretries = 3\nacquire-after = 3500ms\n'
-/** So many renewals take longer than a lease. */
+/** This many renewals take longer than one lease. */
 const renewalsOverLease = 4
 
 export type Program = 'boothd' | 'muster'
@@ -33,7 +33,7 @@ export class Members {
   readonly #cli = [process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js')]
   readonly #children = new Map<string, ChildProcess>()
 
-  /** Runs `play`, and ends all that it has started. */
+  /** Runs `play`, and then stops all processes that it has started. */
   static async with<T>(checks: Checks, folder: string, play: (members: Members) => Promise<T>): Promise<T> {
     const members = new Members(checks, folder)
     try {
@@ -140,7 +140,7 @@ export class Members {
     return this.run('timeout', '90', 'env', `LD_PRELOAD=${shim}`, program, action, '-c', conf, '-s', member, ...rest)
   }
 
-  /** What the site has written to its CIB, the latest last. */
+  /** The grants and revokes that the site has written to its CIB, in order. */
   writes(site: string, ticket = 'shop'): string[] {
     return textOf(this.file(site, `cib-${ticket}`)).match(/\w+/g) ?? []
   }
@@ -165,7 +165,7 @@ export class Members {
     await this.ownedBy(site)
   }
 
-  /** Drops the datagrams between this member and the others; without one, none. */
+  /** Drops the datagrams between this member and the others. Without an argument, heals the network. */
   isolate(member?: string): void {
     runIn(this.#space, 'iptables', '-w', '-F')
     for (const [one, other] of member === undefined ? [] : ['sd', 'ds'])

@@ -23,7 +23,7 @@ export function mutationsCommand(options: Mutations): string[] {
   return [process.execPath, '--input-type=module', '-e', code]
 }
 
-/** Datagrams go with connections, whose answers pace them: the member sees them, rather than its socket buffer dropping them. */
+/** Sends a few datagrams per TCP request. Waiting for the answers paces them, so that the member's socket buffer drops none. */
 export async function sendMutations({
   to,
   from,

@@ -121,7 +121,7 @@ class Sites {
     await ask(host.file(`${nodeState}/control`), request, 60_000)
   }
 
-  /** What a member does when another writer comes between its read and its write. */
+  /** Checks that a member's write is refused if another writer has changed the CIB since its read. */
   async refusesStalePatch(host: Host): Promise<void> {
     const target = this.#stacks.get(host) === pacemaker ? 'crm_ticket' : nodeState
     const from = (file: string): string => JSON.stringify(path.join(packageRoot(), 'dist/src/runtime', file))

@@ -92,7 +92,7 @@ kk large.
 -m stats -g stats.knet.node2.link1.connected stats.missing
 -C all`
 
-/** What a tracker prints while the script runs, up to the key `last`. */
+/** A script that prints the output of a cmap tracker while `script` runs, up to the key `last`. */
 function tracked(option: string, script: string, last: string): string {
   return `: > /var/log/tracked
 seen() { for i in $(seq 1200); do grep -q "$1" /var/log/tracked && return; sleep 0.05; done; }
@@ -164,7 +164,7 @@ async function reload(twins: Twins): Promise<void> {
   await twins.same(1, `${asUser(7002, 7002)}; ${asUser(7000, 7001)}`)
 }
 
-/** A node that starts alone waits for the other until it is told not to; then the other comes and goes. */
+/** A node that starts alone waits for the other until wait_for_all is cancelled. The other then joins, leaves and joins again. */
 async function departure(open: Open): Promise<void> {
   const twins = await Twins.open(open, 2, { conf: { quorum: { two_node: 1 } } })
   const members = (pattern: RegExp) =>

@@ -2,7 +2,7 @@ import { addressOf } from '../../lab/hosts/bridge.ts'
 
 type Pairs = Readonly<Record<string, string | number>>
 
-/** What varies between the corosync.conf of the scenarios. */
+/** The settings of corosync.conf that vary between scenarios. */
 export interface Conf {
   /** The ids in the nodelist; by default those of all hosts. */
   readonly nodes?: readonly number[]

@@ -87,7 +87,7 @@ export const qdevice: readonly Scenario[] = [
       await twins.both(startQnetd)
       await twins.both(ring => ring.heal())
       await shows(whole, whole)
-      // The new ring waits in vain for the poll of the preferred node's device.
+      // The new ring waits for a poll of the preferred node's device, which never comes.
       await twins.both(async ring => {
         await ring.first.signal('qdevice', 'KILL')
         split(ring)

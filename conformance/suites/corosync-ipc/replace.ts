@@ -13,7 +13,7 @@ import type { Open, Scenario } from './scenario.ts'
 
 const page = 'replace-corosync.md'
 
-/** What src/docs/run/replace-corosync.md says, on real Pacemaker. */
+/** Follows src/docs/run/replace-corosync.md on real Pacemaker. */
 export const replacements: readonly Scenario[] = [
   {
     name: 'replace_whole',

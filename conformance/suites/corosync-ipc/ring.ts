@@ -17,13 +17,13 @@ import { type Conf, confOf } from './conf.ts'
 export type Daemon = 'corosync' | 'muster'
 
 export interface RingOptions {
-  /** What runs on op1, op2 and so on. */
+  /** The daemon of each host, from op1 on. */
   readonly hosts: readonly (Daemon | 'nothing')[]
-  /** Or the whole text of corosync.conf. */
+  /** The settings of corosync.conf, or its whole text. */
   readonly conf?: Conf | string
   /** Muster's own resources. */
   readonly cib?: Configuration
-  /** Of `muster node`, in place of `--corosync-ipc`. */
+  /** The flags of `muster node`, in place of `--corosync-ipc`. */
   readonly flags?: readonly string[]
   /** No traces are recorded. */
   readonly unchecked?: true
@@ -66,7 +66,7 @@ export class Ring extends Cluster {
     for (const host of hosts) writeFileSync(host.disk('corosync/corosync.conf'), text)
   }
 
-  /** With the addresses of both links. */
+  /** Boots the host with the addresses of both links. */
   async boot(host: Host): Promise<void> {
     if (host.powered) return
     await host.boot()
@@ -78,7 +78,7 @@ export class Ring extends Cluster {
     this.#daemons.set(host, daemon)
     return this.start(host)
   }
-  /** Starts what last ran on each host, or Muster. */
+  /** Starts the daemon that was last assigned to each host, or Muster. */
   override async start(...hosts: readonly Host[]): Promise<void> {
     const { cib, flags = ['--corosync-ipc'] } = this.options
     const trace = this.options.unchecked ? [] : ['--trace', '/var/log/trace.jsonl']
@@ -103,7 +103,7 @@ export class Ring extends Cluster {
     return host.signal(this.daemonOf(host), signal)
   }
 
-  /** What runs on the host, or last ran there. */
+  /** The daemon that runs on the host, or that was last assigned to it. */
   daemonOf(host: Host): Daemon {
     for (const daemon of ['corosync', 'muster'] as const) if (host.runs(daemon)) return daemon
     return this.#daemons.get(host) ?? 'muster'

@@ -5,7 +5,7 @@ export interface Scenario {
   readonly name: string
   /** Runs only under MUSTER_NIGHTLY, or when it is named. */
   readonly nightly?: true
-  /** Fails by throwing, as `ring.expect` and `ring.until` do. What it returns is printed. */
+  /** Fails by throwing, as `ring.expect` and `ring.until` do. A returned string is printed. */
   readonly run: (open: Open) => Promise<unknown>
 }
 

@@ -4,7 +4,7 @@ import type { Stack } from '../../lab/hosts/stack.ts'
 import { type Expected, expected } from './expected.ts'
 import type { Observed } from './record.ts'
 
-/** What `muster conform` prints of these logs, folders or tarballs. */
+/** Returns the output of `muster conform` for these logs, folders or tarballs. */
 export type Explain = (files: readonly string[]) => Promise<string>
 
 export interface Checked {
@@ -13,7 +13,7 @@ export interface Checked {
 }
 
 const hosts = ['op1', 'op2', 'op3']
-/** What an operator may bring from a node. */
+/** The sets of log files that an operator may collect from a node. */
 const choices = {
   pacemaker: [['messages'], ['pacemaker.log', 'corosync.log'], ['messages', 'pacemaker.log', 'corosync.log']],
   muster: [['messages'], ['muster.log']],
@@ -21,7 +21,7 @@ const choices = {
 /** A fault is logged when it is noticed, and a start when its agent has returned. */
 const slackSeconds = 7
 
-/** Requires the injected fault as the answer from the logs of all nodes; from one node's, that or the file which would tell. */
+/** The logs of all nodes must yield the injected fault. One node's logs must yield it, or name the missing file that would. */
 export async function check(fault: string, stack: Stack['kind'], folder: string, explain: Explain): Promise<Checked> {
   const wanted = expected[fault] as Expected
   const observed = JSON.parse(readFileSync(path.join(folder, 'observed.json'), 'utf8')) as Observed

@@ -1,4 +1,4 @@
-/** What `muster conform` must say of a fault, whichever stack has met it. Patterns apply to the text with single blanks. */
+/** The diagnosis that `muster conform` must give for a fault, on either stack. Patterns apply to the text with single blanks. */
 export interface Expected {
   /** The answer from the logs of all nodes. */
   readonly answer: RegExp
@@ -6,12 +6,12 @@ export interface Expected {
   readonly fromSyslog?: RegExp
   /** The same for Muster, where its logs cannot tell the fault from another. */
   readonly ofMuster?: RegExp
-  /** What the first answer from one node's log may be, if there is one. */
+  /** The pattern for the first answer from one node's log, if there is an answer. */
   readonly partly: RegExp
-  /** Nowhere, from any of the logs. */
+  /** Must not match the output for any choice of logs. */
   readonly never?: RegExp
   readonly roles: readonly string[]
-  /** The time without service must be about that for which the observer missed this. */
+  /** The reported outage must be about as long as the observer saw this resource down. */
   readonly outage?: 'nginx' | 'db'
 }
 

@@ -2,7 +2,7 @@ import type { Host } from '../../lab/hosts/host.ts'
 import { type Configuration, monitor, primitive, web } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'
 
-/** What is done to three nodes, of which op3 runs the group `site` (vip, web) and the Witness `db`. Resolves when all is over. */
+/** Faults for three nodes, of which op3 runs the group `site` (vip, web) and the Witness `db`. Each resolves after its effects. */
 export const faults: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
   'power-loss': async c => {
     await c.powerOff(c.last)

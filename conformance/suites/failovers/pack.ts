@@ -24,7 +24,7 @@ export function pack(folder: string): void {
   execFileSync('tar', [...flags, '-cf', recordings(), '-C', folder, 'pacemaker', 'muster'])
 }
 
-/** To a plain tar file, which shares its lines with the logs beside it when all is compressed. */
+/** Repacks a report as an uncompressed tar file, so that it compresses well together with the logs beside it. */
 function trim(report: string): void {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-report-'))
   execFileSync('tar', ['-xf', report, '-C', folder])

@@ -18,7 +18,7 @@ import { record } from './record.ts'
 
 type Result = Checked & { readonly name: string }
 
-/** Why it failed over, from the recorded logs of Pacemaker and of Muster. The fault that was injected is the right answer. */
+/** Diagnoses failovers from recorded logs of Pacemaker and of Muster. The injected fault is the right answer. */
 export async function failovers(): Promise<SuiteResult> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-failovers-'))
   try {

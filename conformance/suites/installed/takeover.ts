@@ -25,7 +25,7 @@ const services: Configuration = withWitness(
   1,
 )
 
-/** Runs the commands of takeover.md on a real Pacemaker cluster, and calls `unchanged` after each way. */
+/** Runs the commands of takeover.md on a real Pacemaker cluster, and calls `unchanged` after the takeover and after the return. */
 async function thereAndBack(c: Cluster, before: Cluster, unchanged: () => Promise<void>): Promise<void> {
   for (const host of c.hosts) installPackage(host, packageRoot())
   // Two resource managers on one machine would each start everything.

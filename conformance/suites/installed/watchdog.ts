@@ -13,7 +13,7 @@ function selfFencing(more: Configuration['options'] = {}): Configuration {
   return { ...web(3), devices: [], options: { 'have-watchdog': true, 'stonith-watchdog-timeout': -1, ...more } }
 }
 
-/** Every host has a stand-in device, and those in `named` are told of it. */
+/** Gives every host a stand-in device. Only the hosts in `named` get the flag `--watchdog`. */
 function equip(c: Cluster, named: readonly Host[] = c.hosts): readonly StandInWatchdog[] {
   return c.hosts.map(host => {
     const watchdog = c.lab.addWatchdog(host, deviceSeconds)

@@ -10,9 +10,9 @@ import { encrypted, type KnetSetup, plain, Ring, describeTransport } from '../..
 import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
 
 /**
- * `npm run bench:ring`: three nodes on this machine, Muster and corosync in turn: deliveries a second at each node, and what the three
- * daemons use of the CPU for one; and how long after a kill -9 the others are a ring without the one that died. Both have
- * the same C client of libcpg. Arguments choose parts and transports: `npm run bench:ring -- deliveries knet`.
+ * `npm run bench:ring` measures rings of three nodes on this machine, Muster and corosync in turn: deliveries per second at each node, CPU
+ * time per message, and the time from a kill -9 until the others have formed a new ring. Both use the same libcpg client. Arguments select
+ * parts and transports: `npm run bench:ring -- deliveries knet`.
  */
 const sizes = [
   { bytes: 64, messages: 100_000 },
@@ -22,10 +22,7 @@ const sizes = [
 const transports = { udpu: undefined, knet: plain, 'knet-aes': encrypted }
 type Kind = 'corosync' | 'muster'
 const nodes = [1, 2, 3]
-/**
- * Before each size all three send so many times as much, and nobody counts: nodes run for months, and their first seconds are not
- * what they are like.
- */
+/** Before each size is measured, all three nodes send this multiple of its messages to warm up. */
 const warmUps = 4
 const turns = 5
 const timeoutMs = 120_000
@@ -102,7 +99,7 @@ async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: C
   }
 }
 
-/** Deliveries a second of each, by size and senders; NaN where not all came in time. */
+/** Deliveries per second of each contender, by message size and senders; NaN if some did not arrive in time. */
 async function measure(both: readonly Contender[], knet: KnetSetup | undefined): Promise<Map<string, number[]>> {
   const rates = new Map<string, number[]>()
   for (const { bytes, messages } of sizes) {
@@ -124,7 +121,7 @@ async function measure(both: readonly Contender[], knet: KnetSetup | undefined):
   return rates
 }
 
-/** The median of each, from a node that is not the representative, while the other two receive. */
+/** The median round trip of each contender, from a node that is not the representative, while the other two receive. */
 async function roundTrips(both: readonly Contender[]): Promise<number[]> {
   const medians = both.map((): number[] => [])
   for (let turn = -2 * warmUps; turn < turns; turn++)
@@ -136,7 +133,7 @@ async function roundTrips(both: readonly Contender[]): Promise<number[]> {
   return medians.map(all => all.sort((a, b) => a - b)[turns >> 1] as number)
 }
 
-/** The median run of each, or one that failed. A shared machine is a third faster in one minute than in the next. */
+/** The median run of each contender, or a failed one. They alternate, because the speed of a shared machine varies by a third. */
 async function byTurns(both: readonly Contender[], load: Load): Promise<Run[]> {
   const runs: Run[] = []
   for (let turn = 0; turn < turns; turn++) for (const one of both) runs.push(await timed(one, load))
@@ -186,7 +183,7 @@ async function deliveries(over: readonly (KnetSetup | undefined)[]): Promise<voi
 const token = 1000
 const kills = 6
 
-/** Of the representative and of another node by turns: until both others show each other alone. In tokens, ascending. */
+/** Kills node 3 and the representative in turn. Returns the times until the others form a ring, in token timeouts, ascending. */
 async function failovers(kind: Kind, knet: KnetSetup | undefined): Promise<number[]> {
   const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], { token, knet })
   const times: number[] = []
@@ -222,7 +219,7 @@ async function failover(over: readonly (KnetSetup | undefined)[]): Promise<void>
     }
 }
 
-/** Those that the arguments name, or all if they name none. */
+/** The entries that the arguments name, or all if they name none. */
 function chosen<T>(all: Readonly<Record<string, T>>): T[] {
   const named = Object.entries(all).filter(([name]) => wanted.includes(name))
   return named.length > 0 ? named.map(([, one]) => one) : Object.values(all)

@@ -2,10 +2,10 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { RecordingClient } from '../../lab/group-clients.ts'
 import type { Ring } from '../../lab/ring.ts'
 
-/** How long clients may take until they were told the same, in milliseconds. */
+/** How long clients may take to receive the expected events. */
 const timeoutMs = 30_000
 
-/** One client on each node of these, all of one group and aware of each other. */
+/** Starts a client on each of these nodes, all in the same group. */
 async function joinClients(ring: Ring, nodes: readonly number[], group: string): Promise<RecordingClient[]> {
   const clients: RecordingClient[] = []
   for (const node of nodes) clients.push(await ring.of(node).person(group))
@@ -18,7 +18,7 @@ function membersOf({ told }: RecordingClient): number {
   return last === undefined ? 0 : (last.split(';')[0] as string).split(',').length
 }
 
-/** Waits; `false` when it never came. */
+/** Waits for a condition, and returns `false` after the timeout. */
 async function until(what: () => boolean): Promise<boolean> {
   const end = Date.now() + timeoutMs
   while (!what()) {
@@ -28,7 +28,7 @@ async function until(what: () => boolean): Promise<boolean> {
   return true
 }
 
-/** Everybody says so many numbered messages, every tenth of them large. */
+/** Each client sends `count` numbered messages, every tenth of them large. */
 async function sendNumbered(clients: readonly RecordingClient[], tag: string, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
     for (const one of clients) one.send(Buffer.from(`${tag} ${i}`.padEnd(i % 10 === 9 ? 20_000 : 0, ' .')))
@@ -37,8 +37,8 @@ async function sendNumbered(clients: readonly RecordingClient[], tag: string, co
 }
 
 /**
- * What these were told is the same, event by event, from the configuration on in which all are members: of any two between rings
- * that they went through together. And what any two were told both, they were told in the same order.
+ * Checks virtual synchrony, from the first configuration with all members on. Two clients that pass through the same rings receive the
+ * same events between them, and any two clients receive their common messages in the same order.
  */
 export function differences(clients: readonly RecordingClient[], members: number): string[] {
   const logs = clients.map(one => ({ node: one.node, told: one.told.slice(startOf(one, members)) }))
@@ -54,7 +54,7 @@ export function differences(clients: readonly RecordingClient[], members: number
   return found
 }
 
-/** Behind the configuration with all. */
+/** The index of the event after the first configuration with all members. */
 function startOf({ told }: RecordingClient, members: number): number {
   return (
     1 +
@@ -63,8 +63,8 @@ function startOf({ told }: RecordingClient, members: number): number {
 }
 
 /**
- * By the rings around it and the one before: of a large message whose beginning was said in that one, the others get nothing,
- * of corosync as of Muster.
+ * Splits a client's events at ring changes. A segment's key names the rings before and after it, and the ring before those: a large
+ * message that began there is not delivered to the other nodes, on corosync as on Muster.
  */
 function segmentsOf(told: readonly string[]): Map<string, string[]> {
   const parts = new Map<string, string[]>()
@@ -108,7 +108,7 @@ async function close(clients: readonly RecordingClient[]): Promise<void> {
 
 const deliveredCount = (one: RecordingClient, tag: string) => one.told.filter(line => line.includes(` says ${tag}`)).length
 
-/** Waits until the log of everybody shows this; which do not, else what differs. */
+/** Waits until `shows` holds for every client. Returns the clients for which it does not, and the differences between the logs. */
 async function awaitAndCompare(
   clients: readonly RecordingClient[],
   members: number,
@@ -120,7 +120,7 @@ async function awaitAndCompare(
   return [`node ${odd.join(', ')}: ${what} never came`, ...differences(clients, members)]
 }
 
-/** Numbered messages from all nodes, then clients that go without a word, one after the other. */
+/** All nodes send numbered messages. Then the clients on the nodes in `going` disconnect uncleanly, one after the other. */
 export async function ordered(ring: Ring, all: readonly number[], going: readonly number[]): Promise<string[]> {
   const clients = await joinClients(ring, all, 'order')
   try {
@@ -128,7 +128,7 @@ export async function ordered(ring: Ring, all: readonly number[], going: readonl
     await sendNumbered(clients, 'hello', 60)
     const numbered = await awaitAndCompare(clients, all.length, 'all that was said', one => deliveredCount(one, 'hello') === 60 * all.length)
     if (numbered.length > 0) return numbered
-    // Larger than libcpg hands in at once: it goes in fragments.
+    // libcpg sends a message of this size in fragments.
     const libcpg = clients.find(one => ring.of(one.node).real)
     libcpg?.send(Buffer.from('fragments '.repeat(250_000)))
     const whole = await awaitAndCompare(clients, all.length, 'what came in fragments', one => deliveredCount(one, 'fragments') === 1)
@@ -147,7 +147,7 @@ export async function ordered(ring: Ring, all: readonly number[], going: readonl
   }
 }
 
-/** Everybody goes on talking while the ring splits into two and merges. */
+/** All clients keep sending while the ring splits in two and merges. */
 export async function apart(ring: Ring, all: readonly number[], side: readonly number[]): Promise<string[]> {
   const other = all.filter(node => !side.includes(node))
   const clients = await joinClients(ring, all, 'apart')
@@ -181,7 +181,7 @@ export async function apart(ring: Ring, all: readonly number[], side: readonly n
   }
 }
 
-/** A node dies with its client; the others are told, at one place. */
+/** A node is killed with its client. The others receive the change at the same point in the order. */
 export async function nodeDies(ring: Ring, all: readonly number[], node: number): Promise<string[]> {
   const clients = await joinClients(ring, all, 'dying')
   const rest = clients.filter(one => one.node !== node)
@@ -204,7 +204,7 @@ export async function nodeDies(ring: Ring, all: readonly number[], node: number)
   }
 }
 
-/** Everybody sends messages of this size before, while and after something is done. All arrive in one order, and the ring stays. */
+/** All clients send messages of this size before, during and after `act`. All must arrive in one order, without a new ring. */
 export async function undisturbed(
   ring: Ring,
   all: readonly number[],

@@ -5,7 +5,7 @@ import type { Ring } from '../../lab/ring.ts'
 import { undisturbed } from './groups.ts'
 import type { Roles, Scenario } from './suite.ts'
 
-/** In milliseconds. For so long after a link came up, libknet notices a cut later than Totem does. */
+/** For this long after a link comes up, libknet notices a cut later than Totem does. */
 const linkGraceMs = 11_000
 const timeoutMs = 25_000
 
@@ -46,7 +46,7 @@ async function cutAndHeal(ring: Ring, link: number): Promise<string[]> {
   return [...found, ...(await linksAre(ring, links))]
 }
 
-/** Only corosync is told: the others have to learn of it over the ring. The wire shows whether they did. */
+/** Only one corosync node is asked to reload; the others must learn of it over the ring. A capture shows whether they did. */
 async function rekey(ring: Ring, { all, real }: Roles, crypto: Crypto): Promise<string[]> {
   const next = sealer(crypto, ring.rekey(crypto))
   if (!(await ring.of(real).reload())) return ['corosync refuses the reload']

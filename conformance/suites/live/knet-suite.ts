@@ -26,7 +26,7 @@ const nightly: readonly Plan[] = [
   underFaults(plan([3], [1, 2, 4, 5], twoLinks, scenarios)),
 ]
 
-/** Muster nodes in rings with real corosync over knet. MUSTER_NIGHTLY adds all link modes and the scenes of `live`. */
+/** Muster nodes in rings with real corosync over knet. MUSTER_NIGHTLY adds all link modes and the scenarios of `live`. */
 export function knetLive(): Promise<SuiteResult> {
   const plans = process.env.MUSTER_NIGHTLY ? [...always, ...nightly] : always
   return playPlans('knet-live', plans, 'corosync-cfgtool', 'tcpdump')

@@ -10,7 +10,7 @@ import { viewGroup, viewsEvict, viewsOutlive } from './views.ts'
 export const rounds = Number(process.env.MUSTER_ROUNDS ?? (process.env.MUSTER_NIGHTLY ? 10 : 2))
 const seed = Number(process.env.MUSTER_SEED ?? 1)
 
-/** A ring, and what is played on it until something differs. */
+/** A ring, and the scenarios and random rounds that run on it until the first difference. */
 export interface Plan {
   readonly real: readonly number[]
   readonly muster: readonly number[]
@@ -22,7 +22,7 @@ export interface Scenario {
   readonly name: string
   readonly play: (ring: Ring, roles: Roles) => Promise<string[]>
 }
-/** Which nodes are what, so that one scene fits both rings. */
+/** The nodes by their role, so that a scenario can run on any ring. */
 export interface Roles {
   readonly all: readonly number[]
   readonly real: number
@@ -47,7 +47,7 @@ async function splits(ring: Ring, ...groups: number[][]): Promise<string[]> {
   return [...found, ...(await ring.settled())]
 }
 
-/** Stops for longer than the token waits, so that the others go on without it. */
+/** Suspends a node for longer than the token timeout, so that the others form a ring without it. */
 async function freezes(ring: Ring, node: number): Promise<string[]> {
   ring.of(node).signal('SIGSTOP')
   const found = await ring.settled(new Set([node]))
@@ -138,7 +138,7 @@ export const scenarios: readonly Scenario[] = [
 export function live(): Promise<SuiteResult> {
   const { MUSTER_NIGHTLY, MUSTER_ROUNDS, MUSTER_SCENES, MUSTER_RINGS } = process.env
   const whole = MUSTER_NIGHTLY || MUSTER_ROUNDS || MUSTER_SCENES || MUSTER_RINGS
-  // On every change each scene is played on one ring. Neighbours are alike, so both rings meet nearly every kind of fault.
+  // By default each scenario runs on one ring. Neighbours in the list are alike, so both rings meet nearly every kind of fault.
   const share = (ring: number) => scenarios.filter((_, i) => whole || i % 2 === ring)
   return playPlans('live', [
     { real: [1, 2, 3], muster: [4, 5], options: {}, scenarios: share(1), rounds },
@@ -206,7 +206,7 @@ async function playRing(plan: Plan) {
   return { failures, played, looks: ring.looks }
 }
 
-/** One to three faults shortly after each other, then peace. */
+/** Injects one to three faults in quick succession, repairs them all, and waits for the ring to settle. */
 async function randomRound(ring: Ring, all: readonly number[], chance: ReturnType<typeof random>): Promise<string[]> {
   const frozen = new Set<number>()
   for (let i = chance.between(1, 3); i > 0; i--) {

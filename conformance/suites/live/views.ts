@@ -6,7 +6,7 @@ import type { Ring } from '../../lab/ring.ts'
 /** The group with views that all Muster nodes of these rings have; corosync is only a member of the ring. */
 export const viewGroup = 'db'
 
-/** How long processes may take until they were told what is waited for, in milliseconds. */
+/** How long clients may take to receive the expected events. */
 const timeoutMs = 30_000
 
 interface ViewMember {
@@ -27,14 +27,14 @@ async function joinClients(ring: Ring, nodes: readonly number[]): Promise<ViewMe
   return clients
 }
 
-/** The last word on its membership. */
+/** The client's last membership event, as text. */
 function membershipOf({ events }: ViewMember): string {
   const last = events.findLast(one => ['view', 'blocked', 'evicted'].includes(one.event))
   if (last?.event === 'view') return `view of ${last.members.map(one => one.node).join(' ')}`
   return last?.event === 'blocked' || last?.event === 'evicted' ? `${last.event}: ${last.reason}` : 'nothing'
 }
 
-/** Waits until each of them has this standing; else who has another. */
+/** Waits until each client has this membership, and returns those that have another. */
 async function awaitMembership(clients: readonly ViewMember[], expected: string): Promise<string[]> {
   const end = Date.now() + timeoutMs
   while (Date.now() < end && clients.some(one => membershipOf(one) !== expected)) await pause(20)
@@ -45,7 +45,7 @@ async function awaitMembership(clients: readonly ViewMember[], expected: string)
 
 const viewOf = (clients: readonly ViewMember[]) => `view of ${clients.map(one => one.node).join(' ')}`
 
-/** Everybody says numbered messages, every tenth of them large. */
+/** Each client sends `count` numbered messages, every tenth of them large. */
 async function sendNumbered(clients: readonly ViewMember[], tag: string, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
     for (const one of clients) {
@@ -56,7 +56,7 @@ async function sendNumbered(clients: readonly ViewMember[], tag: string, count: 
   }
 }
 
-/** What was heard in each view, by its name. */
+/** The messages that a client received, by view. */
 function byView({ events }: ViewMember): Map<string, string[]> {
   const received = new Map<string, string[]>()
   for (const one of events)
@@ -68,7 +68,7 @@ function byView({ events }: ViewMember): Map<string, string[]> {
   return received
 }
 
-/** Members of one view that went on to the same next one have heard the same in it; the last is still open. */
+/** Members that pass from one view to the same next view must have received the same messages in it. The last view is still open. */
 function differences(clients: readonly ViewMember[]): string[] {
   const seen = new Map<string, { readonly node: number; readonly messages: string }>()
   return clients.flatMap(one => {
@@ -85,7 +85,7 @@ function differences(clients: readonly ViewMember[]): string[] {
   })
 }
 
-/** Who of these has not heard all of it, its own included. */
+/** Waits until each client has received `count` messages with this tag, its own included, and returns those that have not. */
 async function receivedAll(clients: readonly ViewMember[], tag: string, count: number): Promise<string[]> {
   const received = (one: ViewMember) => [...byView(one).values()].flat().filter(text => text.includes(` ${tag} `)).length
   const end = Date.now() + timeoutMs
@@ -97,7 +97,7 @@ async function close(clients: readonly ViewMember[]): Promise<void> {
   await Promise.all(clients.map(one => one.client.close()))
 }
 
-/** Messages in a view, whose ring then changes: corosync is killed and comes back. */
+/** Clients send in a view while the ring changes: a corosync node is killed and restarted. */
 export async function viewsOutlive(ring: Ring, nodes: readonly number[], real: number): Promise<string[]> {
   const clients = await joinClients(ring, nodes)
   try {
@@ -118,7 +118,7 @@ export async function viewsOutlive(ring: Ring, nodes: readonly number[], real: n
   }
 }
 
-/** A Muster node is cut off and comes back with its state: it is evicted, and begins anew. */
+/** A Muster node is cut off and returns with its state. Its client is evicted, and joins again. */
 export async function viewsEvict(ring: Ring, nodes: readonly number[]): Promise<string[]> {
   const clients = await joinClients(ring, nodes)
   const last = clients.at(-1) as ViewMember

@@ -33,7 +33,7 @@ function log(node: number, first = 8): string {
     ...nodeinfo(1, 8),
     ...nodeinfo(2, 8),
     ['VOTEQ ', 'Sending nodelist callback. ring_id = 1.5'],
-    // Two of three: who hears of the other is quorate, and says so next.
+    // With two of three votes, a node becomes quorate on receiving the other's nodeinfo, and its next nodeinfo has that flag.
     ...nodeinfo(1, first),
     ...nodeinfo(2, 9),
     ['SYNC  ', 'Committing synchronization for corosync vote quorum service v1.0'],
@@ -53,18 +53,18 @@ function recording(seen: Seen, given = streams()) {
   return { streams: given, confAt: () => conf as NonNullable<typeof conf>, snapshots: [{ step: 0, rows }], stuck: [] }
 }
 
-it('agrees with a ring that did as votequorum does', () => {
+it('accepts a ring that behaves as the reducers do', () => {
   expect(compare(recording(quorate, streams(9)), machine)).toEqual({
     ...{ looks: 11, turns: 2, late: 0, rings: 1, orderDependent: 0, exhaustive: 1, lateDependent: 0, unexplained: [], violations: [] },
   })
 })
 
-it('finds a word that its sender cannot have said', () => {
+it('reports a message that its sender cannot have sent', () => {
   const { violations } = compare(recording(quorate, streams(12)), machine)
   expect(violations[0]).toMatch(/node 1 heard .*"WaitingForAll".* of node 1, which by the model said .*"Quorate"/)
 })
 
-it('tells which cells differ, and preceding events', () => {
+it('reports the differing fields and the preceding steps', () => {
   const comparison = compare(recording({ ...quorate, quorate: false, flags: '' }, streams(9)), machine)
   expect(comparison.first?.rows.map(one => one.fields)).toEqual([['quorate', 'flags'], ['quorate', 'flags'], []])
   const steps = [{ kind: 'start', nodes: [1, 2] }] as const
@@ -79,7 +79,7 @@ it('tells which cells differ, and preceding events', () => {
   ])
 })
 
-it('holds operators to the answers of the reducer', () => {
+it('compares the answers to operators with the reducer', () => {
   const signal = rec({ kind: 'SetExpectedVotes', expected: 9 }) as Named
   const given = new Map(streams(9))
   given.set(1, [...(given.get(1) ?? []), { at, kind: 'asked', signal, done: true }])
@@ -88,7 +88,7 @@ it('holds operators to the answers of the reducer', () => {
   ])
 })
 
-it('draws the same scenario from the same seed, and each has something to do', () => {
+it('generates the same well-formed scenario from the same seed', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), fc.boolean(), (seed, mixed) => {
       const scenario = generateScenario(random(seed), mixed)

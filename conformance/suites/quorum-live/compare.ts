@@ -3,22 +3,21 @@ import { differences, type Seen } from '../quorum/scenario.ts'
 import { Prediction, slack } from './predict.ts'
 import type { Recording } from './record.ts'
 
-/** Where real nodes and the reducers part; empty lists when they do not. */
+/** The result of comparing a recording of real nodes with the reducers. */
 export interface Comparison {
-  /** Single comparisons. */
+  /** The number of single comparisons. */
   readonly looks: number
-  /** Turns in which nodes spoke, and those in which others had been heard before. */
+  /** These counts and `unexplained` are described in `Prediction`. */
   readonly turns: number
   readonly late: number
-  /** Of rings: see `Prediction`. */
   readonly rings: number
   readonly orderDependent: number
   readonly exhaustive: number
   readonly lateDependent: number
   readonly unexplained: readonly string[]
-  /** What was heard or answered, and nobody can have said so. */
+  /** Messages and answers to operators that the reducers cannot have produced. */
   readonly violations: readonly string[]
-  /** The first look at which a node shows something else. */
+  /** The first snapshot in which a node differs from the model. */
   readonly first?: Mismatch
 }
 
@@ -32,7 +31,7 @@ export interface Mismatch {
   }[]
 }
 
-/** Plays what the ring did through the reducers. Where a timer was due just then, it may have fired before or after. */
+/** Replays a recording through the reducers. If the order of a timer and an input is ambiguous, late timers are tried too. */
 export function compare(recording: Recording, machine: AnyMachine): Comparison {
   const early = compareWith(recording, machine, 0)
   if (agrees(early.comparison) || !early.ambiguous) return early.comparison

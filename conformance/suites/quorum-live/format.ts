@@ -2,7 +2,7 @@ import type { Seen } from '../quorum/scenario.ts'
 import type { Scenario, Setup, Step } from './generate.ts'
 import type { Mismatch, Comparison } from './compare.ts'
 
-/** A scenario as an operator would tell it, up to a step (from 0). */
+/** Describes a scenario up to and including a step, which is counted from 0. */
 export function formatScenario({ nodes, muster, setup, steps }: Scenario, upTo: number): string[] {
   const what = muster.length === 0 ? 'all corosync' : `Muster on ${muster.join(', ')}, corosync on the others`
   return [
@@ -43,7 +43,7 @@ function formatStep(step: Step): string {
   }
 }
 
-/** What differs, with the scenario that led there. */
+/** Describes the differences, after the steps that led to them. */
 export function formatComparison(scenario: Scenario, { violations, first }: Comparison): string[] {
   const last = first?.step ?? scenario.steps.length - 1
   return [...formatScenario(scenario, last), ...(first ? formatTable(scenario, first) : []), ...violations.slice(0, 4)]
@@ -51,7 +51,7 @@ export function formatComparison(scenario: Scenario, { violations, first }: Comp
 
 const columns = ['members', 'quorate', 'expected', 'highest', 'total', 'quorum', 'flags'] as const
 
-/** A line for each node; where the two sides differ, `what it shows ≠ what the reducer shows`. */
+/** A table with a row for each node. A cell that differs reads `observed ≠ predicted`. */
 function formatTable(scenario: Scenario, { rows }: Mismatch): string[] {
   const cells = rows.map(({ node, real, model, fields }) => [
     `node ${node}${scenario.muster.includes(node) ? ' (Muster)' : ''}`,

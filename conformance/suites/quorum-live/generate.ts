@@ -1,31 +1,30 @@
 import type { Random } from '../../../src/core/random.ts'
 import type { Setup as RingSetup } from '../../lab/ring.ts'
 
-/** A cluster, its options, and what is done to it. */
+/** A cluster, its quorum options, and the faults and commands that are applied to it. */
 export interface Scenario {
-  /** Ascending from 1; `muster`: those that are no corosync. */
+  /** Node ids, ascending from 1. The nodes in `muster` run Muster, and the others corosync. */
   readonly nodes: readonly number[]
   readonly muster: readonly number[]
   readonly setup: Setup
-  /** The last one's outcome is looked at, as that of each before it. */
+  /** The nodes are compared with the model after each step that has no `nextAfterMs`. */
   readonly steps: readonly Step[]
 }
 
-/** As the ring has it, with both parts given. */
 export type Setup = Required<RingSetup>
 
-/** With `hurry` the next step follows so many milliseconds later, whatever the rings are like by then. */
+/** With `nextAfterMs`, the next step follows after that delay, without waiting for the rings to settle. */
 export type Step = { readonly nextAfterMs?: number } /** Only nodes of one group reach each other. */ & (
   | { readonly kind: 'cut'; readonly groups: readonly (readonly number[])[] }
   | { readonly kind: 'heal' }
   | { readonly kind: 'start'; readonly nodes: readonly number[] }
   | { readonly kind: 'kill' | 'leave'; readonly node: number }
-  /** corosync.conf changes, and `at` and those it reaches read it again. */
+  /** corosync.conf changes, and `at` and the nodes that it reaches reload it. */
   | { readonly kind: 'reload'; readonly at: number; readonly setup: Setup }
   /** corosync-quorumtool -e, and -v for a node. */
   | { readonly kind: 'expect'; readonly at: number; readonly votes: number }
   | { readonly kind: 'revote'; readonly at: number; readonly node: number; readonly votes: number }
-  /** An end to wait_for_all (quorum.cancel_wait_for_all of cmap_keys(7)). */
+  /** Cancels wait_for_all (quorum.cancel_wait_for_all in cmap_keys(7)). */
   | { readonly kind: 'release'; readonly at: number }
 )
 
@@ -35,7 +34,7 @@ export const lmsWindow = 1500
 const maxNodes = 7
 const maxSteps = 8
 
-/** A scenario; the same stream, the same one. `mixed`: some of its nodes are Muster's, and at least one is corosync. */
+/** Generates a scenario from a random stream. If `mixed`, at least one node runs Muster and at least one corosync. */
 export function generateScenario(chance: Random, mixed: boolean): Scenario {
   const size = chance.pick([2, 3, 3, 4, 4, 5, 5, 6, maxNodes])
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
@@ -47,7 +46,7 @@ export function generateScenario(chance: Random, mixed: boolean): Scenario {
   return { nodes, muster: muster.sort((a, b) => a - b), setup, steps: withOverlaps(chance, steps) }
 }
 
-/** Now and then the network changes before the last change has been taken in. Operators wait until it has. */
+/** Makes some faults follow each other before the rings have settled. Operators' commands never overlap with other steps. */
 function withOverlaps(chance: Random, steps: readonly Step[]): Step[] {
   const operatorSteps = ['reload', 'expect', 'revote', 'release']
   return steps.map((step, i) => {
@@ -80,14 +79,14 @@ function randomSetup(chance: Random, nodes: readonly number[]): Setup {
   return { votes, quorum }
 }
 
-/** Some with a weight, some with none; seldom so many that eight bits do not hold the quorum. */
+/** Gives each node 0 to 3 votes or, rarely, 150, so that the quorum may exceed eight bits. */
 function randomVotes(chance: Random, nodes: readonly number[]): ReadonlyMap<number, number> {
   if (chance.chance(0.1)) return new Map(nodes.map(node => [node, 150]))
   const votes = new Map(nodes.map(node => [node, chance.pick([0, 1, 1, 1, 2, 3])]))
   return [...votes.values()].some(one => one > 0) ? votes : new Map()
 }
 
-/** What is up and who reaches whom on the way, so that each step has something to do. */
+/** Generates steps. It tracks the running nodes and the partitions, so that it picks only applicable steps. */
 class StepGenerator {
   readonly #chance: Random
   readonly #nodes: readonly number[]
@@ -102,7 +101,7 @@ class StepGenerator {
     this.#setup = setup
   }
 
-  /** All together, in two halves, or but a few. */
+  /** Starts all nodes, possibly in a partitioned network, or only some of them. */
   boot(): Step[] {
     const chance = this.#chance
     if (chance.chance(0.2)) return [this.#cut(), this.#start(this.#nodes)]
@@ -170,7 +169,7 @@ class StepGenerator {
     return { kind: 'cut', groups: this.#groups }
   }
 
-  /** Other votes, other votes to expect, or two_node: what votequorum(5) lets change. */
+  /** Changes a node's votes, expected_votes or two_node: the settings that votequorum(5) lets a reload change. */
   #changed(): Setup {
     const chance = this.#chance
     const { votes, quorum } = this.#setup
@@ -185,7 +184,7 @@ class StepGenerator {
   }
 }
 
-/** With two_node, or without. */
+/** Adds or removes two_node. */
 function toggled(quorum: readonly string[]): string[] {
   const others = quorum.filter(line => !line.startsWith('two_node:'))
   if (others.length === quorum.length) return [...quorum, 'two_node: 1']

@@ -10,8 +10,9 @@ import { votequorumNode } from '../quorum/play.ts'
 import { outcomesOf, outcomesWithTimers, promptOutcomesOf, outcomesWithServices } from './orders.ts'
 
 /**
- * In corosync a member may speak when it has heard others already, and so it may in the worlds of views that configurations are explored
- * in. What would be lost of the ends of a ring if all spoke first; and that they are those of members with services.
+ * In corosync, and in the models with `views` that check configurations, a member may send its nodeinfo after it has received those of
+ * others. These tests show which outcomes of a ring would be missed if all members sent first, and that sending late gives the same
+ * outcomes as the turns of a synchronised service.
  */
 
 const { program } = await loadSpecs()
@@ -24,7 +25,7 @@ interface Member {
   state: NodeState
 }
 
-/** What happens before a ring forms: who boots anew, whose timers fire; then who is in it, and in which order they are heard. */
+/** One membership change: the nodes that restart and whose timers fire before it, and the ring's size and order of senders. */
 interface Round {
   readonly boots: readonly boolean[]
   readonly fires: readonly boolean[]
@@ -97,7 +98,7 @@ function take(member: Member, signal: Readonly<Record<string, unknown>> & { read
 
 type Outcomes = ReadonlySet<string>
 
-/** Plays a cluster round by round; told of every ring before it forms: what it may come to, with members that speak first, and late. */
+/** Runs the rounds. Before each ring forms, `ring` gets its possible outcomes under each of the four variants of `orders.ts`. */
 function play(one: Cluster, ring: (first: Outcomes, late: Outcomes, fired: Outcomes, serviced: Outcomes) => void): void {
   const all = membersOf(one)
   for (const { boots, fires, places, size } of all ? one.rounds : []) {
@@ -135,8 +136,8 @@ function formed(members: readonly Member[], order: readonly Member[]): void {
 const lost = (first: ReadonlySet<string>, late: ReadonlySet<string>) => [...late].filter(outcome => !first.has(outcome))
 const disagree = (outcome: string) => new Set(outcome.split(' | ').map(one => /not quorate|quorate/.exec(one)?.[0])).size > 1
 
-describe('speaking late', () => {
-  it.runIf(thorough)('has every end that speaking first has', () => {
+describe('sending nodeinfo late', () => {
+  it.runIf(thorough)('has every outcome that sending first has', () => {
     let several = 0
     fc.assert(
       fc.property(clusters, one => {
@@ -150,14 +151,14 @@ describe('speaking late', () => {
     expect(several).toBeGreaterThan(0)
   })
 
-  it('is speaking at the turn of a service', () => {
+  it('has the same outcomes as sending at the turn of a service', () => {
     fc.assert(
       fc.property(clusters, one => play(one, (_, late, __, serviced) => expect(serviced).toEqual(late))),
       { numRuns: runs },
     )
   })
 
-  it('has no others where votes are equal and no option is on, or auto_tie_breaker', () => {
+  it('adds no outcome with equal votes and no option other than auto_tie_breaker', () => {
     const options = fc.subarray(['auto_tie_breaker: 1'])
     const plain = fc.record({ one: clusters, options }).map(({ one, options: quorum }) => {
       return { ...one, votes: one.votes.map(() => 1), options: quorum }
@@ -168,7 +169,7 @@ describe('speaking late', () => {
     )
   })
 
-  it('may have one in which members disagree, where expected_votes are below the votes', () => {
+  it('can make members disagree on quorum if expected_votes is below the total votes', () => {
     const round = { boots: [false, true, false, true], fires: [false, false, false, false] }
     const found: string[] = []
     play(
@@ -188,7 +189,7 @@ describe('speaking late', () => {
     expect(found).toEqual(['1 quorate, 2 of 2 (2) votes, quorum 2 | 2 not quorate, 2 of 4 (4) votes, quorum 3'])
   })
 
-  it('makes a difference in a few rings, which are counted', () => {
+  it('is sampled to count the rings whose outcomes it changes', () => {
     const kinds: Record<string, (one: Cluster) => Cluster> = {
       'equal votes': without(/expected_votes:|last_man/),
       'and last_man_standing': without(/expected_votes:/),
@@ -205,7 +206,7 @@ describe('speaking late', () => {
         fc.property(clusters.map(kind), one => play(one, count)),
         { numRuns: runs, seed: 7 },
       )
-      // Of a few it says nothing; src/docs/check/corosync.md says how to count many.
+      // Small samples are not reported; src/docs/check/corosync.md says how to run a large one.
       if (rings > 1_000)
         process.stdout.write(`${name}: ${rings} rings, ${others} with other ends, ${disagreeing} that disagree anew\n`)
       expect(rings).toBeGreaterThan(runs)
@@ -213,7 +214,7 @@ describe('speaking late', () => {
   })
 })
 
-it('is another matter than timers that fire before all are heard, which may decide a ring as well', () => {
+it('a timer that fires before all messages are delivered can add outcomes to a ring', () => {
   let decided = 0
   const rings = (first: ReadonlySet<string>, _: unknown, fired: ReadonlySet<string>) => {
     expect([...first].filter(outcome => !fired.has(outcome))).toEqual([])

@@ -11,7 +11,7 @@ const { program } = await loadSpecs()
 if (!program) throw new Error('the shipped specs have errors')
 const machine = (await linkMachines(program))('Votequorum')
 
-/** Fresh nodes of three. */
+/** Three nodes that have just started. */
 function three(quorum: string): Map<number, RingMember> {
   const list = [1, 2, 3].map(id => `node {\nring0_addr: 10.0.0.${id}\nnodeid: ${id}\n}\n`).join('')
   const text = `totem {\nversion: 2\ntransport: udpu\n}\nnodelist {\n${list}}\nquorum {\nprovider: corosync_votequorum\n${quorum}\n}\n`
@@ -26,7 +26,7 @@ function three(quorum: string): Map<number, RingMember> {
   )
 }
 
-/** These form a ring, and are heard in this order. */
+/** The members form a ring, and their nodeinfo messages are delivered in this order. */
 function form(all: Map<number, RingMember>, members: readonly number[]): void {
   const take = (id: number, signal: Readonly<Record<string, unknown>> & { readonly kind: string }) => {
     const { node, state } = all.get(id) as RingMember
@@ -47,12 +47,12 @@ function form(all: Map<number, RingMember>, members: readonly number[]): void {
 
 const ringMembers = (all: Map<number, RingMember>, members: readonly number[]) => members.map(id => all.get(id) as RingMember)
 
-it('has one end where the order decides nothing', () => {
+it('finds one outcome if the order of messages does not matter', () => {
   const outcomes = outcomesOf(ringMembers(three(''), [1, 2]))
   expect([...(outcomes ?? [])]).toEqual(['1 quorate, 2 of 3 (3) votes, quorum 2 | 2 quorate, 2 of 3 (3) votes, quorum 2'])
 })
 
-it('has every end where it does: in one of two orders those who meet disagree', () => {
+it('finds every outcome if the order matters: in one of two orders the members disagree on quorum', () => {
   const all = three('wait_for_all: 1')
   form(all, [1, 2, 3])
   form(all, [1, 3])

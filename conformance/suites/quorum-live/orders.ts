@@ -13,36 +13,36 @@ export interface RingMember {
 
 interface SearchState {
   readonly states: readonly NodeState[]
-  /** What each has said and nobody has heard yet. */
+  /** By member, the messages that it has multicast and that are not yet delivered. */
   readonly pending: readonly (readonly unknown[])[]
-  /** Whose turn to speak is still to come. */
+  /** By member, whether its turn to send is still to come. */
   readonly awaitsTurn: readonly boolean[]
 }
 
-/** More than this, and nobody waits for the rest. */
+/** A search gives up beyond this many states. */
 const maxStates = 20_000
 const maxLateStates = 4_000
 
 /**
- * What a ring of these members (`InTurn`) may come to, by the abstract membership that models are explored with: every order of what
- * they say, all of it heard by all, and of their turns to speak, which may come when others have been heard already. Each end in
- * the words of `sayEnd`. `undefined` when there are too many.
+ * The possible outcomes of a ring of these members (`InTurn`), under the abstract membership of the models. Explores every order of the
+ * members' turns and deliveries; each message is delivered to all, and a turn may follow deliveries. An outcome has one `formatOutcome`
+ * per member. Returns `undefined` if there are too many states.
  */
 export function outcomesOf(members: readonly RingMember[]): ReadonlySet<string> | undefined {
   return explore(members, { late: true }, maxLateStates)
 }
 
-/** The same of members who all speak before anybody is heard: fewer ends. */
+/** The subset of `outcomesOf` in which all members send before any message is delivered. */
 export function promptOutcomesOf(members: readonly RingMember[]): ReadonlySet<string> | undefined {
   return explore(members, {}, maxStates)
 }
 
-/** The same as `promptEndsOf` with timers that fire before all are heard; in worlds of views they wait until then. */
+/** Like `promptOutcomesOf`, but timers may fire before all messages are delivered. In models with `views` they wait until then. */
 export function outcomesWithTimers(members: readonly RingMember[]): ReadonlySet<string> | undefined {
   return explore(members, { fires: true }, maxStates)
 }
 
-/** As `endsOf`, of members whose services have turns (`Synchronised`). */
+/** Like `outcomesOf`, for members whose services take turns (`Synchronised`). */
 export function outcomesWithServices(members: readonly RingMember[]): ReadonlySet<string> | undefined {
   return explore(members, { late: true, serviced: true }, maxLateStates)
 }
@@ -100,7 +100,7 @@ const speak = signalInput({ kind: 'Speak' })
 const turnOfService = signalInput({ kind: 'Turn', service: votequorum })
 const activate = signalInput({ kind: 'Activate', service: votequorum })
 
-/** One member's turn, or another step of its own. */
+/** The state after member `i` takes its turn, or one of its timers fires. */
 function afterLocalStep(members: readonly RingMember[], { states, pending, awaitsTurn }: SearchState, input: Input, i: number): SearchState {
   const made = step((members[i] as RingMember).node, states[i] as NodeState, input)
   const payloads = [...(pending[i] as readonly unknown[]), ...made.pending]
@@ -111,7 +111,7 @@ function afterLocalStep(members: readonly RingMember[], { states, pending, await
   }
 }
 
-/** How a node stands, in one line. */
+/** A node's quorum state, as one line. */
 export function formatOutcome(node: Node, state: NodeState): string {
   const { quorate, expected, highest, total, quorum } = see(node, state)
   return `${node.self} ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} (${highest}) votes, quorum ${quorum}`

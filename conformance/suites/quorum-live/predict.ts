@@ -11,16 +11,16 @@ import type { Seen } from '../quorum/scenario.ts'
 import { outcomesOf, outcomesWithTimers, promptOutcomesOf, formatOutcome } from './orders.ts'
 import { type Entry, formatPayload } from './stream.ts'
 
-/** What a ring did: of each node, what votequorum there met; and its corosync.conf over time. */
+/** The history of a cluster: the inputs of votequorum at each node, and corosync.conf over time. */
 export interface History {
   readonly streams: ReadonlyMap<NodeId, readonly Entry[]>
   readonly confAt: (time: number) => CorosyncConf
 }
 
-/** How late a timer may fire, in milliseconds; what else happens meanwhile may come before it. */
+/** How late a timer may fire, in milliseconds. Other inputs within that time may precede it. */
 export const slack = 80
 
-/** What a node said, how many rings it had installed by then, and who was on its ring. */
+/** A multicast, with the number of rings that its sender had installed, and the members of its ring. */
 interface SentMessage {
   readonly payload: Rec
   readonly rings: number
@@ -29,62 +29,62 @@ interface SentMessage {
 
 interface RunningNode {
   readonly node: Node
-  /** The same without services, as models have it. */
+  /** The same node without services, as the models configure it. */
   readonly modelNode: Node
   state: NodeState
   readonly timers: Map<string, { readonly due: number; readonly timer: Named }>
   /** How many rings it has installed. */
   rings: number
-  /** Whether a peer's word at its turn was heard on this ring. */
+  /** Whether it has received a peer's message on this ring, other than an initial nodeinfo. */
   received: boolean
-  /** The ring that it is on: who else, as what it came, what the ring is called since its turn, and what it came to. */
+  /** Its current ring: the members, its own state before the installation, the ring id (known from its turn on), and its outcome. */
   ring: { readonly members: readonly NodeId[]; readonly atInstall: NodeState; name?: string; outcome?: string } | undefined
 }
 
 /**
- * Votequorum on all nodes of a ring at once. From the ring come its memberships and the order of its messages; what each
- * message says, what each node makes of it, and what it shows are the reducers' alone. What a node heard and nobody can have
- * said is in `wrong`.
+ * Runs the votequorum reducers of all nodes along a recorded history. The history supplies the memberships and the order of messages; the
+ * reducers compute the content of each message and the state of each node. A received message that no reducer has sent, or a different
+ * answer to an operator, is listed in `violations`.
  */
 export class Prediction {
   readonly violations: string[] = []
-  /** Whether a timer was due so close to something else that nobody can tell which came first. */
+  /** Whether a timer was due so shortly before another input that their order is unknown. */
   ambiguous = false
   /**
-   * Rings that all members were done with; those whose end hangs on the order of words; those of which all ends are known, and
-   * those that have more because some may speak late; and ends that are in no model.
+   * Counts of the rings that all members completed: all, those whose outcome depends on the order of messages, those explored with late
+   * turns too, and those to which late turns add outcomes. `unexplained` lists the observed outcomes that the search did not find.
    */
   rings = 0
   orderDependent = 0
   exhaustive = 0
   lateDependent = 0
   readonly unexplained: string[] = []
-  /** Turns in which a node spoke, and those of them in which it had heard others already. */
+  /** The number of turns, and of those taken after the node had received a peer's message. */
   turns = 0
   late = 0
-  /** Messages that were held against what the reducers said, and answers to operators. */
+  /** The number of messages and answers to operators that were compared with the reducers'. */
   looks = 0
   readonly #history: History
   readonly #machine: AnyMachine
   readonly #late: number
   readonly #next = new Map<NodeId, number>()
   readonly #alive = new Map<NodeId, RunningNode>()
-  /** What those who are gone left on disk. */
+  /** The last state of each stopped node, from which its next incarnation takes the stored part. */
   readonly #stored = new Map<NodeId, NodeState>()
-  /** By sender, all it ever said; and by hearer and sender, what of that it has heard. */
+  /** All multicasts by sender; and by receiver and sender, those that have been received. */
   readonly #sent = new Map<NodeId, SentMessage[]>()
   readonly #received = new Map<string, Set<SentMessage>>()
-  /** The first words of lives. */
+  /** The nodeinfo messages that corosync sends at its start, before there is a ring. */
   readonly #initialMessages = new Set<Rec>()
 
-  /** `late`: timers fire that much later than they are due. */
+  /** Timers fire `late` milliseconds after they are due. */
   constructor(history: History, machine: AnyMachine, late = 0) {
     this.#history = history
     this.#machine = machine
     this.#late = late
   }
 
-  /** What a node shows at this time; times never fall. `undefined`: it does not run, or refuses its configuration. */
+  /** A node's view at this time, which must not decrease between calls. `undefined` if it is down or refuses its configuration. */
   at(time: number, node: NodeId): Seen | undefined {
     this.#replayUntil(time)
     const running = this.#alive.get(node)
@@ -93,7 +93,7 @@ export class Prediction {
     return see(running.node, running.state)
   }
 
-  /** One entry after the other, by time; who heard what its sender has not said yet waits for it. */
+  /** Replays the entries in order of time. The receipt of a message waits until its sender has sent it. */
   #replayUntil(time: number): void {
     for (;;) {
       const waiting = [...this.#history.streams]
@@ -111,7 +111,7 @@ export class Prediction {
     }
   }
 
-  /** `false`: it cannot have happened yet. */
+  /** Replays one entry. Returns `false` if it is the receipt of a message that has not been sent yet. */
   #take(node: NodeId, entry: Entry): boolean {
     if (entry.kind === 'start') return this.#start(node, entry.at, entry.sendsNodeInfo)
     const running = this.#alive.get(node)
@@ -177,14 +177,14 @@ export class Prediction {
       },
     }
     this.#alive.set(node, running)
-    // What it said in the life before and never heard itself it does not hear in this one.
+    // A node does not receive the undelivered messages of its previous incarnation.
     this.#received.set(`${node} ${node}`, new Set(this.#sentBy(node)))
     this.#step(node, running, at, { kind: 'start' })
     if (sendsNodeInfo) this.#sendInitialNodeInfo(running)
     return true
   }
 
-  /** corosync says how a node stands once before there is a ring; nothing asks votequorum for that. */
+  /** corosync sends one nodeinfo before there is a ring. The reducer does not, so it is added here. */
   #sendInitialNodeInfo({ node, state }: RunningNode): void {
     const { votes, expected, flags } = quorumInfo(node, state) ?? {}
     const payload = rec({ kind: 'NodeInfo', about: node.self, votes, expected, flags })
@@ -198,7 +198,7 @@ export class Prediction {
     this.#alive.delete(node)
   }
 
-  /** The first that the sender said, that the hearer has not heard, and that is what it heard. */
+  /** Finds the sender's first message that matches the entry and that this node has not received, and marks it as received. */
   #find(node: NodeId, running: RunningNode, entry: Entry & { readonly kind: 'heard' }): Rec | undefined {
     const { from, payload } = entry
     const all = this.#sentBy(from)
@@ -206,14 +206,14 @@ export class Prediction {
     for (const one of all) {
       if (received.has(one)) continue
       const sent = one.payload as Rec & Named
-      // The log does not tell changes apart; those of a ring that the hearer was not on it did not hear.
+      // The log does not show the content of a Reconfigure, so any that was sent on a ring with this node matches.
       const change = sent.kind === 'Reconfigure' && one.to.includes(node)
       if (payload === 'a change' ? change : key(sent) === key(payload)) {
         this.looks++
         received.add(one)
         return sent
       }
-      // Nobody misses a message of its own, but what waited while a ring formed comes behind what was said on it since.
+      // A node receives its own messages in order, except that those queued while a ring formed may follow later ones.
       if (from === node && one.rings === running.rings) return undefined
     }
     return undefined
@@ -239,7 +239,7 @@ export class Prediction {
     if (running && payload !== 'a change') this.#signal(node, running, entry.at, rec({ kind: 'Deliver', payload, from }))
   }
 
-  /** A node is done with its ring. Once all are, what they came to has to be one of the ends that models know. */
+  /** Records a node's outcome of its ring. Once all members have one, checks that the models allow the combination. */
   #checkOutcome(running: RunningNode): void {
     if (!running.ring) return
     running.ring.outcome = formatOutcome(running.node, running.state)
@@ -290,7 +290,7 @@ export class Prediction {
     return this.#step(node, running, at, { kind: 'signal', signal: signal as Named })
   }
 
-  /** The signals that leave the node. */
+  /** Steps a node, records its timers and multicasts, and returns the signals that it emits. */
   #step(node: NodeId, running: RunningNode, at: number, input: Input): readonly Named[] {
     const made = nodeStep(running.node, running.state, input)
     running.state = made.state
@@ -301,7 +301,6 @@ export class Prediction {
       if (effect.kind !== 'emit') continue
       signals.push(effect.signal)
       const { payload } = effect.signal as Named & { payload?: Rec & { about?: NodeId | null } }
-      // A node without a quorum device says nothing of one that its peers would look at.
       if (effect.signal.kind === 'Multicast' && payload)
         this.#sentBy(node).push({ payload, rings: running.rings, to: running.ring?.members ?? [] })
     }

@@ -14,30 +14,30 @@ import { type Entry, streamOfLog, streamOfTrace } from './stream.ts'
 
 /** MUSTER_TRANSPORT=knet plays the scenarios over knet, whose links need a longer token timeout to stay up. */
 export const knet = process.env.MUSTER_TRANSPORT === 'knet' ? encrypted : undefined
-/** How long no ring may form before nodes are looked at; and the token timeout, both in milliseconds. */
+/** How long the rings must be unchanged before a snapshot, and the token timeout, both in milliseconds. */
 const quietMs = 500
 const token = knet ? 1_500 : 500
 
-/** What every node showed after one step; `undefined` does not run. */
+/** The view of every node after one step. `seen` is undefined for a node that does not answer. */
 export interface Snapshot {
-  /** Of the scenario, from 0. */
+  /** The index of the step in the scenario. */
   readonly step: number
   readonly rows: readonly { readonly node: NodeId; readonly at: number; readonly seen: Seen | undefined }[]
 }
 
-/** A scenario as it went on real nodes. `stuck`: what they did not get to, when something kept them from an end. */
+/** A run of a scenario on real nodes. `stuck` says why it ended early, if it did. */
 export interface Recording extends History {
   readonly snapshots: readonly Snapshot[]
   readonly stuck: readonly string[]
 }
 
-/** What runs on the nodes. */
+/** The votequorum machine, and the whole stack of a Muster node. */
 export interface Reducers {
   readonly votequorum: AnyMachine
   readonly stack: Stack
 }
 
-/** Plays a scenario on a ring of its own, and gives what every node met and showed. Needs root. */
+/** Runs a scenario on a new ring, and records the inputs and views of every node. Needs root. */
 export async function recordScenario(scenario: Scenario, reducers: Reducers): Promise<Recording> {
   const real = scenario.nodes.filter(node => !scenario.muster.includes(node))
   const more = { token, knet, debug: true, likeCorosync: true, recorded: true }
@@ -54,7 +54,7 @@ class Recorder {
   readonly #scenario: Scenario
   readonly #reducers: Reducers
   readonly #confs: { readonly from: number; readonly conf: CorosyncConf }[] = []
-  /** What no log has: who was asked for what, and when who was killed. */
+  /** The entries that are not taken from logs: commands and reloads at corosync nodes, and process exits. */
   readonly #unlogged = new Map<NodeId, Entry[]>()
   readonly #snapshots: Snapshot[] = []
   #groups: readonly (readonly NodeId[])[]
@@ -78,7 +78,7 @@ class Recorder {
       if (!(await this.#awaitStable())) stuck.push(`after step ${i + 1} the rings do not settle`)
       if (stuck.length > 0) break
       this.#snapshots.push({ step: i, rows: await this.#snapshot() })
-      // The stamps of logs are some milliseconds old: what comes next is not to look as if it had been before the look.
+      // Log timestamps lag by some milliseconds, and the next step must not appear to precede the snapshot.
       await pause(50)
     }
     // Logs are written by a thread of their own.
@@ -132,8 +132,9 @@ class Recorder {
   }
 
   /**
-   * All that `at` reaches read it: corosync tells its peers, of Muster's nodes each is told. What corosync logs while it
-   * reads is lost now and then, for it reads anew what to log as well; the ring is idle, so it reads before it hears anything.
+   * Reloads all nodes in the partition of `at`. corosync passes the request to its peers; each Muster node is asked directly. The reload
+   * is recorded here, because corosync reconfigures its logging and may lose those lines. The ring is idle, so the reload precedes any
+   * message.
    */
   async #reload(at: NodeId): Promise<void> {
     const here = this.#groups.find(group => group.includes(at))?.filter(node => this.#ring.of(node).up()) ?? []
@@ -149,11 +150,11 @@ class Recorder {
     if (!member.up()) return
     const begun = Date.now()
     const done = await ask(member)
-    // A trace has it.
+    // A Muster node's trace already contains the command.
     if (member.real) this.#note(at, { at: begun, kind: 'asked', signal: signal as Named, done })
   }
 
-  /** The rings stand, and timers of last_man_standing are over. */
+  /** Waits until the rings are stable and the timers of last_man_standing have expired. Returns `false` after the timeout. */
   async #awaitStable(): Promise<boolean> {
     if (!(await this.#ring.stable(quietMs))) return false
     if (!this.#confAt(Date.now()).quorum.lastManStanding) return true
@@ -167,7 +168,7 @@ class Recorder {
     return rows
   }
 
-  /** On a busy machine a node that runs may miss a question. */
+  /** Retries, because a running node on a busy machine may not answer in time. */
   async #row(node: NodeId, tries = 3): Promise<Snapshot['rows'][number]> {
     const member = this.#ring.of(node)
     const begun = Date.now()
@@ -202,7 +203,7 @@ class Recorder {
     const member = this.#ring.of(node)
     if (member instanceof RealMember) return streamOfLog(member.log(), new Date().getUTCFullYear())
     const file = (member as MusterMember).traceFile()
-    // Before its first life there is none.
+    // A node that never started has no trace.
     return existsSync(file) ? streamOfTrace(file, this.#reducers.stack, this.#confAt) : []
   }
 }

@@ -12,22 +12,22 @@ import { inputs } from '../../checker/traces/inputs.ts'
 import { type LogEntry, readLog } from '../quorum/read-log.ts'
 import { votequorum } from '../quorum/replay-log.ts'
 
-/** What votequorum of one node met, in order, whoever ran it. `at`: milliseconds since 1970. */
+/** An input of votequorum at one corosync or Muster node. `at` is in milliseconds since 1970. */
 export type Entry = {
   readonly at: number
-} /** A life begins; with `speaks` it says what it brings before there is a ring, as corosync does. */ & (
+} /** A process start. With `sendsNodeInfo`, the node sends a nodeinfo before there is a ring, as corosync does. */ & (
   | { readonly kind: 'start'; readonly sendsNodeInfo: boolean }
   | { readonly kind: 'ring'; readonly members: readonly NodeId[] }
-  /** The ring is called as corosync writes it. */
+  /** The node's turn to send. `ring` is the ring id in corosync's notation. */
   | { readonly kind: 'turn'; readonly ring: string }
   | { readonly kind: 'activate' | 'read again' | 'shut down' | 'gone' }
-  /** Something that a node said; of a change the log has no more than that it was one. */
+  /** A received message. corosync's log does not show the content of a Reconfigure, which is given as `a change`. */
   | { readonly kind: 'heard'; readonly from: NodeId; readonly payload: Rec | 'a change' }
-  /** What an operator asks this node, and whether it did it. */
+  /** An operator's command, and whether the node accepted it. */
   | { readonly kind: 'asked'; readonly signal: Named; readonly done: boolean }
 )
 
-/** The log of a corosync. What a node without a quorum device says of one is no news, and left out. */
+/** Reads the inputs from corosync's debug log. Nodeinfo about the quorum device (node 0) is omitted. */
 export function streamOfLog(text: string, year: number): Entry[] {
   return readLog(text, year).flatMap(entry => entryOfLog(entry) ?? [])
 }
@@ -54,9 +54,9 @@ function entryOfLog(entry: LogEntry): Entry | undefined {
 }
 
 /**
- * The trace of a Muster node, rechecked on the way. Its configuration is the one of each life's start.
+ * Reads the inputs from the trace of a Muster node by replaying it. Each incarnation has the configuration of its start.
  *
- * @throws when the trace is broken, or is none of its stack
+ * @throws if the trace is malformed, or the stack rejects one of its events
  */
 export function streamOfTrace(file: string, stack: Stack, confAt: (time: number) => CorosyncConf): Entry[] {
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
@@ -87,7 +87,7 @@ export function streamOfTrace(file: string, stack: Stack, confAt: (time: number)
   return entries
 }
 
-/** What the ring is called that this part installs, if it installs one. */
+/** The id of the ring that this part of a step installs, if it installs one. */
 function ringOf({ input }: Part): string | undefined {
   if (input.kind !== 'signal' || input.signal.kind !== 'Regular') return undefined
   return ringName((input.signal as Named & { readonly ring: Parameters<typeof ringName>[0] }).ring)
@@ -139,7 +139,6 @@ function entryOf(at: number, { input, effects }: Part, ring: string): readonly E
   }
 }
 
-/** A payload as one compares and shows it. */
 export function formatPayload(payload: Rec | 'a change'): string {
   return payload === 'a change' ? payload : key(payload)
 }

@@ -10,15 +10,15 @@ import { knet, type Reducers, recordScenario } from './record.ts'
 /** Scenarios are numbered by their seeds, from `seed` on. Every third has Muster nodes in its ring. */
 const rounds = Number(process.env.MUSTER_ROUNDS ?? (process.env.MUSTER_NIGHTLY ? 15 : 6))
 const seed = Number(process.env.MUSTER_SEED ?? 1)
-/** So many rings at once. */
+/** The number of rings that run at once. */
 const rings = 2
-/** A failure is played again with steps left out, so often at most. */
+/** The maximum number of runs spent on shrinking a failing scenario. */
 const trials = Number(process.env.MUSTER_SHRINK ?? 6)
 
 /**
- * Random clusters of real corosync, some with Muster nodes among them, with random options and faults: after each step every
- * node shows what the reducers of votequorum show, given the same memberships and the same order of messages; and says, to
- * its peers and to operators, what they say.
+ * Runs random clusters of real corosync, some with Muster nodes, under random options and faults. Given the same memberships and order of
+ * messages, the votequorum reducers must reproduce every node's view, messages and answers to operators. `generate` makes a scenario,
+ * `record` runs it, `stream` reads the logs and traces, and `compare` replays them through `predict`.
  */
 export async function quorumLive(): Promise<SuiteResult> {
   const suite = 'quorum-live'
@@ -58,7 +58,7 @@ export async function quorumLive(): Promise<SuiteResult> {
 }
 
 interface Trial extends Pick<Comparison, 'looks' | 'turns' | 'late' | 'rings' | 'orderDependent' | 'exhaustive' | 'lateDependent' | 'unexplained'> {
-  /** What differs. */
+  /** The differences; empty if there are none. */
   readonly lines: readonly string[]
 }
 interface Result extends Trial {
@@ -102,7 +102,7 @@ async function trial(scenario: Scenario, reducers: Reducers): Promise<Trial> {
   }
 }
 
-/** Leaves out one step after the other, from the end, as long as it still shows. */
+/** Omits steps one at a time, from the end, and keeps each omission under which the scenario still fails. */
 async function shrink(scenario: Scenario, reducers: Reducers): Promise<readonly string[] | undefined> {
   let smallest = scenario
   let lines: readonly string[] | undefined

@@ -5,14 +5,14 @@ export interface Resource {
   /** As `ocf:heartbeat:Dummy`. */
   readonly agent: string
   readonly parameters?: Readonly<Record<string, string>>
-  /** What its agent is told on one node only. */
+  /** Further parameters, by node. */
   readonly on?: (node: string) => Readonly<Record<string, string>>
   readonly meta?: Readonly<Record<string, string>>
   /** The node that it prefers. */
   readonly prefers?: string
   /** Milliseconds between two monitors. */
   readonly monitor?: number
-  /** Milliseconds that a start may take. */
+  /** The start timeout in milliseconds. */
   readonly start?: number
 }
 

@@ -24,9 +24,9 @@ export interface Nodes {
   readonly ask: (request: { readonly do: string } & Record<string, Json>) => Promise<Json>
   /** Writes a nodelist of these, and has the three first nodes reload it. */
   readonly relist: (listed: readonly Name[]) => Promise<void>
-  /** Waits until this holds of what a node says that is up. */
+  /** Waits until the status of the first running node satisfies the condition. Returns `false` after the timeout. */
   readonly until: (holds: (now: Snapshot) => boolean) => Promise<boolean>
-  /** Whether a node has logged it. */
+  /** Whether any node has logged a matching line. */
   readonly logged: (what: RegExp) => boolean
   readonly log: readonly string[]
   readonly surprises: () => readonly string[]
@@ -34,7 +34,7 @@ export interface Nodes {
   readonly checkTraces: () => Promise<Judgement>
 }
 
-/** What runs where. */
+/** The cluster's status, with look-ups of a resource (`of`) and of a node's state (`is`). */
 export interface Snapshot extends ResourcesStatus {
   readonly of: (resource: string) => ResourceStatus
   readonly is: (node: string) => string | undefined
@@ -46,7 +46,7 @@ export interface NodesOptions {
   readonly net: number
   readonly cib: string
   readonly dynamic?: true
-  /** A machine that starts anew has lost what was in its memory. */
+  /** Called when a fenced node restarts, to remove the state that a reboot would lose. */
   readonly onFenced?: (node: Name) => void
 }
 
@@ -102,7 +102,7 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
     },
     until: async holds => {
       for (const end = performance.now() + timeoutMs; performance.now() < end; await sleep(50)) {
-        // Whoever is asked may just be fenced.
+        // The queried node may be fenced at this moment.
         const seen = await now().catch(() => undefined)
         if (seen && holds(seen)) return true
       }

@@ -25,7 +25,7 @@ export interface Session {
   readonly begin: (line: string, on: Name) => Running
   readonly where: (resource: string) => readonly string[]
   readonly promoted: () => readonly string[]
-  /** What `slow` did, as `gamma stop`. */
+  /** The starts and stops of `slow`, such as `gamma stop`. */
   readonly journal: () => readonly string[]
 }
 

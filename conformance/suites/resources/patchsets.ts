@@ -37,7 +37,7 @@ export function comparePatchsets(folder: string, seed: number, numRuns: number):
     const made = 'root' in result ? configurationOf(result.root) : undefined
     looks++
     if (!same(made, wanted)) {
-      // Pacemaker's patchsets do not always say everything. What they lead to in Pacemaker then counts.
+      // Pacemaker's patchsets sometimes omit changes. The result is then compared with that of crm_diff --patch.
       const real = theirs
         ? configurationOf(crmDiff('--original', old, '--patch', file('patch.xml', theirs)))
         : configurationOf(before)

@@ -5,10 +5,10 @@ import { cibOf, type Resource } from './cib.ts'
 import { type Nodes, type Snapshot, names } from './nodes.ts'
 import { password } from './secrets.ts'
 
-/** Something that goes wrong, or that an operator does. `expect` waits for it, and says what never came true. */
+/** A fault or an operator's action. `expect` waits for a condition, and records a failure if it times out. */
 export interface Scenario {
   readonly name: string
-  /** Resources without which it cannot be played. */
+  /** The requirements of the scenario, as keys of `missingRequirements` in suite.ts. */
   readonly needs: readonly string[]
   readonly play: (nodes: Nodes, expect: Expect) => Promise<void>
 }
@@ -41,7 +41,7 @@ function refusal(folder: string): string {
   return path.join(folder, 'refusal')
 }
 
-/** Where it runs, once nothing is being done. */
+/** The node of a resource, if the cluster is idle and the resource runs on exactly one. */
 const whereIs = (now: Snapshot | ResourcesStatus, resource: string): string | undefined => {
   const on = now.resources.find(one => one.name === resource)?.on ?? []
   return now.settled && on.length === 1 ? on[0] : undefined
@@ -152,7 +152,7 @@ export function scenariosIn(folder: string): readonly Scenario[] {
   ]
 }
 
-/** Nobody can end what a node that is cut off still does, so what it has to stop is started elsewhere at once. */
+/** A control: without fencing, a resource starts elsewhere while the partitioned node is still stopping it. */
 export const unfenced: Scenario = {
   name: 'without fencing, a resource starts while its old node still stops it',
   needs: [],

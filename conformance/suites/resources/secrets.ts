@@ -2,10 +2,10 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { keyPrefix } from '../../../src/trace/keys.ts'
 
-/** Of the fence device. */
+/** The password of the fence device. */
 export const password = 'made-up-4711'
 
-/** What the log and the traces of a cluster give away: the password, or the start of a key that would decrypt it. */
+/** Lists the files that leak the password or the start of a key that would decrypt it, and the traces that others can read. */
 export function leaksIn(folder: string): readonly string[] {
   const traces = readdirSync(folder).filter(name => name.endsWith('.jsonl'))
   const secret = new RegExp(`${password}|${keyPrefix}(?!-*["\\\\]|-{22})`)

@@ -18,7 +18,7 @@ import { leaksIn } from './secrets.ts'
 const dummy = '/usr/lib/ocf/resource.d/heartbeat/Dummy'
 const crmDiff = '/usr/sbin/crm_diff'
 
-/** Real agents on real processes, through what goes wrong with machines and agents. */
+/** Runs real agents on clusters of node processes, under failures of nodes and agents and under operators' commands. */
 export async function resourcesLive(): Promise<SuiteResult> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-resources-'))
   const missing = await missingRequirements()
@@ -37,7 +37,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
   const told: string[] = []
   let looks = 0
 
-  /** On a cluster of their own, one after the other. */
+  /** Runs the scenarios in order on a new cluster. */
   async function play(net: number, cib: string, scenarios: readonly Scenario[], dynamic?: true): Promise<Nodes> {
     const home = path.join(folder, `cluster-${net}`)
     const filesOf = (node: string) =>
@@ -104,7 +104,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
     told.push(compared.summary)
     if (compared.failures.length > 0) failures.push({ name, lines: compared.failures })
   }
-  // A judge that sees nothing here would prove nothing above.
+  // A control: the trace checker must reject the run without fencing, or its acceptance of the others would prove nothing.
   const seen = without.judgement === 'rejected' && without.rejection.why.startsWith('once does not hold')
   recordVerdict('without fencing', without, seen)
   if (failures.length === 0) rmSync(folder, { recursive: true })
@@ -114,7 +114,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
   return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }
 }
 
-/** By what scenarios need, why it is not here. */
+/** The requirements of scenarios that this machine lacks, each with the reason. */
 async function missingRequirements(): Promise<ReadonlyMap<string, string>> {
   const asNobody =
     process.getuid?.() === 0 && (await launch(process.execPath, [cli, '--version'], nobody).ended).code === 0

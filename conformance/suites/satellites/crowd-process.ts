@@ -14,7 +14,7 @@ interface Call {
   readonly given: readonly unknown[]
 }
 
-/** Real satellites have processors of their own. Here they share those of the parents, and are to take little of them. */
+/** Real satellites have their own processors. These share the parents', so the flags reduce the cost of garbage collection. */
 const nodeFlags = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 
 export async function forkCrowd(options: CrowdOptions): Promise<ForkedCrowd> {

@@ -10,7 +10,7 @@ import { type Listener, listen } from './listener.ts'
 
 /** Many satellites in one process, each with its own sockets, state folder and client. All answers are JSON. */
 export interface Crowd {
-  /** By satellite its parent, as it knows it. */
+  /** The parent of each satellite, according to the satellite. */
   readonly parents: () => Promise<Record<number, number>>
   /** How many members the client of each satellite sees in its group. */
   readonly members: () => Promise<Record<number, number>>

@@ -18,7 +18,7 @@ export async function parentIsKilled(fixture: Fixture): Promise<void> {
   expect(observer.left.length === left, `members left the group: ${observer.left.join()}`)
 }
 
-/** Messages may be lost then, but none is delivered twice, and whoever lacks one that another has is told so. */
+/** Messages may be lost, but none is delivered twice, and a satellite that misses one reports a gap. */
 export async function allParentsRestart(fixture: Fixture): Promise<void> {
   const { fleet, crowd, conf, observer, expect } = fixture
   const before = observer.received.length

@@ -14,7 +14,7 @@ export interface Fleet {
   readonly rewrite: (conf: FleetConf) => void
   readonly folderOf: (node: number) => string
   readonly socketOf: (node: number) => string
-  /** Of a node that runs with `--metrics`. */
+  /** Fetches the metrics of a node that runs with `--metrics`. */
   readonly scrape: (node: number) => Promise<string>
   /** By ring id: its members, and when a node first logged it. */
   readonly rings: ReadonlyMap<string, { readonly members: number; readonly at: number }>
@@ -27,7 +27,7 @@ export interface FleetOptions extends FleetConf {
   readonly traces?: boolean
   /** In place of the command line's main file. */
   readonly cli?: string
-  /** More of the nodes' command lines. */
+  /** Further arguments for each node. */
   readonly more?: readonly string[]
   readonly log?: (node: number, line: string) => void
 }

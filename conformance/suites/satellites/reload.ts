@@ -9,7 +9,7 @@ import { reportOf, runs, type Fixture, waitFor } from './stage.ts'
 
 const id = 900
 
-/** `muster satellite` comes by a reload, serves its clients, leaves, returns, and is removed by a reload. */
+/** A `muster satellite` is added by a reload, serves its clients, leaves, returns, and is removed by a reload. */
 export async function comesAndGoes(fixture: Fixture): Promise<void> {
   const { fleet, conf, expect } = fixture
   const log: string[] = []
@@ -92,7 +92,7 @@ async function shutsDown({ fleet, expect }: Fixture, satellite: NodeProcess): Pr
   expect(/exit 0/.test(satellite.surprises().join()), satellite.surprises().join())
 }
 
-/** More silent connections than the satellite holds, and one that is no parent. They stay open, and must not keep a parent out. */
+/** Opens one connection with a wrong greeting, and more idle ones than the satellite keeps. They must not lock a parent out. */
 async function unauthenticated({ fleet }: Fixture, satellite: NodeProcess): Promise<Socket[]> {
   const connect = () =>
     createConnection(satellitePort, satelliteAddress(fleet.network, id)).on('error', () => undefined)

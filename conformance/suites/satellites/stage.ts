@@ -5,12 +5,12 @@ import type { Crowd } from './crowd.ts'
 import { type Fleet, muster } from './fleet.ts'
 import { type Listener, until } from './listener.ts'
 
-/** What the scenarios share, one after the other: three parents, node 4 that is none, and satellites in one group. */
+/** The cluster that the scenarios use in turn: three parents, node 4, which is no parent, and satellites in one group. */
 export interface Fixture {
   readonly conf: FleetConf
   readonly fleet: Fleet
   readonly crowd: Crowd
-  /** In the group, on node 4. */
+  /** A member of the group, on node 4. */
   readonly observer: Listener
   readonly expect: (holds: boolean, what: string) => void
   readonly note: (line: string) => void
@@ -18,7 +18,7 @@ export interface Fixture {
 
 export const group = 'scene'
 
-/** Throws if it does not happen: what follows builds on it. */
+/** Waits for a condition, and throws after the timeout, because later steps depend on it. */
 export async function waitFor(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
   if (!(await until(holds))) throw new Error(`timed out waiting until ${what}`)
 }
@@ -27,7 +27,7 @@ export async function reportOf({ nodes }: Fleet, node = 2): Promise<SatellitesRe
   return (await nodes[node - 1]?.ask({ do: 'satellites' })) as SatellitesReport
 }
 
-/** Until the ring is whole, and parents and satellites agree on who has whom. */
+/** Waits until the ring contains the running nodes, and the parents and satellites agree on each satellite's parent. */
 export function settled({ fleet, crowd, conf }: Pick<Fixture, 'fleet' | 'crowd' | 'conf'>): Promise<void> {
   return waitFor('all satellites are attached', async () => {
     const [{ active, parents, satellites }, own] = [await reportOf(fleet), await crowd.parents()]

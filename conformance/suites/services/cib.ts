@@ -2,7 +2,7 @@ import { addressOf } from '../../lab/hosts/bridge.ts'
 
 type Pairs = Readonly<Record<string, string | number | boolean>>
 
-/** What varies between the CIBs of the scenarios. Resources and constraints are XML. */
+/** The parts of the CIB that vary between scenarios. Resources and constraints are XML. */
 export interface Configuration {
   readonly resources: readonly string[]
   /** The id of the node that each resource prefers. */

@@ -71,7 +71,7 @@ export class Cluster {
     }
   }
 
-  /** To the daemon of the membership protocol; resources keep running. */
+  /** Signals the daemon of the membership protocol; resources keep running. */
   signal(host: Host, signal: 'KILL' | 'STOP' | 'CONT'): Promise<void> {
     this.lab.log(`SIG${signal} to ${this.stack.daemons[0]} on ${host.name}`)
     return host.signal(this.stack.daemons[0], signal)
@@ -84,7 +84,7 @@ export class Cluster {
       !Object.values(this.lab.samples.at(-1)?.active ?? {})
         .flat()
         .some(name => hosts.some(host => host.name === name))
-    // Or the next expectation could be met by a sample from before.
+    // Otherwise an older sample could satisfy the next expectation.
     await this.until(`nothing is active on ${namesOf(hosts)}`, gone)
   }
 
@@ -165,7 +165,7 @@ export class Cluster {
     this.expect(`${what} within ${seconds} s`, await this.within(seconds, holds))
     this.lab.log(`ok: ${what}`)
   }
-  /** For what must not happen, where no event marks the end of the danger. */
+  /** Expects a condition to hold for a fixed time. Used where no event marks the end of the risk. */
   async stays(what: string, holds: Condition, seconds: number): Promise<void> {
     this.expect(`${what} for ${seconds} s`, !(await this.within(seconds, async () => !(await holds()))))
     this.lab.log(`ok: ${what}`)

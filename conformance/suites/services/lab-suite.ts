@@ -16,15 +16,15 @@ export interface LabSuite {
   readonly suite: string
   readonly scenarios: readonly Scenario[]
   readonly compared: readonly Compared[]
-  /** What runs on every change. */
+  /** The scenarios that run without MUSTER_NIGHTLY or MUSTER_SCENARIOS, separated by commas. */
   readonly defaultScenarios: string
   readonly nightlyStacks: string
-  /** How many run at once. */
+  /** The number of labs that run at once. */
   readonly labs: number
-  /** From the hosts that run Muster. */
+  /** Hides the programs of Pacemaker and corosync from the hosts that run Muster. */
   readonly hidesPacemaker?: true
   readonly packages?: typeof packages
-  /** How a checkout is run, if not as `muster` does. */
+  /** Makes the stack for a checkout; `muster` by default. */
   readonly musterOf?: typeof muster
 }
 
@@ -123,7 +123,7 @@ function playAll(runs: readonly Run[], folder: string, atOnce: number): Promise<
   })
 }
 
-/** Labs mostly wait, so several run at once. Booting is what costs, so they start apart. */
+/** Labs mostly wait, so several run at once. Their starts are staggered, because booting is expensive. */
 export async function inLabs<R, O>(runs: readonly R[], atOnce: number, playOne: (run: R) => Promise<O>): Promise<O[]> {
   const outcomes: O[] = []
   const queue = runs.entries()

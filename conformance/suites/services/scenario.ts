@@ -34,7 +34,7 @@ export interface Compared {
 export interface Differences {
   readonly differences: readonly string[]
   readonly looks: number
-  /** What was compared. */
+  /** Describes the compared items, for the report. */
   readonly summary: string
 }
 

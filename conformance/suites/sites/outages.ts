@@ -32,7 +32,7 @@ async function shutdownInMaintenance(sites: Sites): Promise<void> {
   await sites.runsAt([sites.b])
 }
 
-/** The same with a floating member in a site without fencing, which nobody stops. */
+/** The first site's nodes stop in maintenance mode, without fencing. Its floating member keeps running. */
 async function floatingInMaintenance(sites: Sites): Promise<void> {
   await maintenance(sites, 'on')
   await sites.stays(floatingExpire + takeover, async () => {

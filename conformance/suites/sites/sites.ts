@@ -12,7 +12,7 @@ import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
 import { cibOf, group, monitor, power, primitive, witness } from '../services/cib.ts'
 
-/** Of the first site. The second is one node of Muster. */
+/** The layout of the first site. The second site is one Muster node. */
 export interface Layout {
   readonly nodes?: number
   readonly stack?: Stack['kind']
@@ -23,13 +23,13 @@ export interface Layout {
   readonly memberByHand?: boolean
   readonly fencing?: boolean
   readonly manual?: boolean
-  /** Of both sites, in place of the one with `shop`. */
+  /** The CIB of both sites, in place of the one with `shop`. */
   readonly cib?: string
 }
 
 export const memberState = '/var/lib/muster-ticket'
 const [expire, acquireAfter] = [8, 6]
-/** It has to outlast the fencing of the member's node. */
+/** The lease of a floating member in seconds, which has to outlast the fencing of the member's node. */
 export const floatingExpire = 45
 export const floatingAddress: string = addressOf(110)
 /** Seconds after which the other site has taken over a ticket that is not renewed. */
@@ -80,7 +80,7 @@ export class Sites {
     return path.resolve(this.#checkout, 'src/install/ocf/TicketMember')
   }
 
-  /** Until `shop` runs at the first site. `configure` is called when the clusters run, before any member does. */
+  /** Starts everything, and waits until `shop` runs at the first site. `configure` runs after the clusters start, before the members. */
   async setUp(configure?: () => Promise<void>): Promise<void> {
     mkdirSync(path.join(this.lab.folder, 'ocf/muster'))
     if (this.#layout.stack === 'pacemaker')
@@ -138,7 +138,7 @@ export class Sites {
     await this.until(`the member on ${host.name} answers`, () => this.status(host))
   }
 
-  /** Of the first ticket, if the member there answers. */
+  /** The status of the first ticket, if the member on this host answers. */
   async status(host: Host): Promise<TicketStatus | undefined> {
     const answer =
       host.powered && (await ask(host.file(`${memberState}/control`), { do: 'ticket-list' }).catch(() => false))

@@ -9,7 +9,7 @@ import { scenarios } from './scenarios.ts'
 import { Sites } from './sites.ts'
 
 const suite = 'sites'
-/** What runs on every change. */
+/** The scenarios that run without MUSTER_NIGHTLY or MUSTER_SITES. */
 const defaultScenarios = [
   'member_moves',
   'documented',
@@ -41,7 +41,7 @@ export async function sites(): Promise<SuiteResult> {
   const queue = names.values()
   await Promise.all(
     names.slice(0, Number(MUSTER_LABS) || 6).map(async (_, i) => {
-      // Booting is what costs.
+      // The starts are staggered, because booting is expensive.
       await sleep(i * 3000)
       for (const name of queue) outcomes.push(await play(name, folder))
     }),

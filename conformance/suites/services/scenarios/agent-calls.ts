@@ -3,7 +3,7 @@ import { type Configuration, clone, group, monitor, power, primitive, roleMonito
 import type { Cluster } from '../cluster.ts'
 import { type Compared, compared, type Scenario } from '../scenario.ts'
 
-/** Takes each kind of resource through its life, and records the agent calls by step, host and resource. */
+/** Takes each kind of resource from start to stop, and records the agent calls by step, host and resource. */
 export function agentCalls(record: Map<string, Call[]>): Scenario {
   return {
     name: 'agent_calls',
