@@ -58,7 +58,7 @@ export async function controlSocketClient(node: number, socket: string, group: s
   const client: GroupClient = await connectGroup({ socket, onEvent: event => told.push(formatEvent(event)) })
   await client.join(group)
   return {
-    ...{ node, told },
+    node, told,
     send: body => {
       client.send(body).catch(error => told.push(`could not send: ${error.message}`))
     },
@@ -67,7 +67,7 @@ export async function controlSocketClient(node: number, socket: string, group: s
 }
 
 /** Formats an event as one line that is equal at all receivers. A long body is shown by its start, size and checksum. */
-export function formatEvent(event: GroupEvent): string {
+function formatEvent(event: GroupEvent): string {
   const names = (all: readonly (Process & { readonly reason?: string })[]) =>
     all
       .map(({ node, pid, reason }) => `${node}:${pid}${reason === undefined ? '' : ` ${reason}`}`)

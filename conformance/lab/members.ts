@@ -265,8 +265,8 @@ export class MusterMember extends Process implements Member {
       if (status.ring === undefined) return undefined
       const { ring, quorate, expectedVotes, highestExpected, totalVotes, quorum, flags } = status
       return {
-        ...{ members: status.members.map(one => one.node), ring, quorate, expected: expectedVotes },
-        ...{ highest: highestExpected, total: totalVotes, quorum, flags: flags.join(' ') },
+        members: status.members.map(one => one.node), ring, quorate, expected: expectedVotes,
+        highest: highestExpected, total: totalVotes, quorum, flags: flags.join(' '),
       }
     } catch {
       return undefined
@@ -324,7 +324,7 @@ export class MusterMember extends Process implements Member {
 }
 
 /** Parses the output of `corosync-quorumtool -s`; `undefined` if the tool could not reach its daemon. */
-export function readQuorumtool(text: string): Seen | undefined {
+function readQuorumtool(text: string): Seen | undefined {
   const field = (name: string) => new RegExp(`^${name}:[ \\t]+(\\S+)`, 'm').exec(text)?.[1]
   const ring = field('Ring ID')
   if (ring === undefined) return undefined
@@ -332,9 +332,9 @@ export function readQuorumtool(text: string): Seen | undefined {
   return {
     // A quorum device has a line as node 0.
     members: [...list.matchAll(/^\s+(\d+)\s+\d+\s/gm)].map(one => Number(one[1])).filter(node => node > 0),
-    ...{ ring, quorate: field('Quorate') === 'Yes', expected: Number(field('Expected votes')) },
-    ...{ total: Number(field('Total votes')), quorum: Number(field('Quorum')) },
-    ...{ highest: Number(field('Highest expected')), flags: /^Flags:[ \t]*(.*?)[ \t]*$/m.exec(text)?.[1] ?? '' },
+    ring, quorate: field('Quorate') === 'Yes', expected: Number(field('Expected votes')),
+    total: Number(field('Total votes')), quorum: Number(field('Quorum')),
+    highest: Number(field('Highest expected')), flags: /^Flags:[ \t]*(.*?)[ \t]*$/m.exec(text)?.[1] ?? '',
   }
 }
 

@@ -59,9 +59,9 @@ export const pgsql: Database = {
   ...common,
   name: 'pgsql',
   configuration: replicated('ocf:heartbeat:pgsql', {
-    ...{ pgctl: `${bindir}/pg_ctl`, psql: `${bindir}/psql`, pgdata, config: `${pgdata}/postgresql.conf` },
-    ...{ socketdir: sockets, tmpdir: `${home}/agent`, logfile: `${home}/log` },
-    ...{ rep_mode: 'sync', node_list: 'op1 op2 op3', master_ip: address, restore_command: 'false' },
+    pgctl: `${bindir}/pg_ctl`, psql: `${bindir}/psql`, pgdata, config: `${pgdata}/postgresql.conf`,
+    socketdir: sockets, tmpdir: `${home}/agent`, logfile: `${home}/log`,
+    rep_mode: 'sync', node_list: 'op1 op2 op3', master_ip: address, restore_command: 'false',
   }),
   create: c => create(c, copy),
   rebuild: copy,

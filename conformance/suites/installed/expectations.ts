@@ -17,7 +17,7 @@ export function logs(c: Cluster, host: Host, pattern: RegExp): Promise<void> {
 }
 
 /** The calls of Witness and fence_lab so far that change something, by host. */
-export function changesOf({ hosts }: Cluster): string {
+function changesOf({ hosts }: Cluster): string {
   const changing = /^\S+\t(start|stop|promote|demote|off|reboot)(?=\t)/gm
   return hosts.map(host => `${host.name}: ${host.log('agent-calls').match(changing)?.join(', ')}`).join('; ')
 }

@@ -40,7 +40,7 @@ async function sendNumbered(clients: readonly RecordingClient[], tag: string, co
  * Checks virtual synchrony, from the first configuration with all members on. Two clients that pass through the same rings receive the
  * same events between them, and any two clients receive their common messages in the same order.
  */
-export function differences(clients: readonly RecordingClient[], members: number): string[] {
+function differences(clients: readonly RecordingClient[], members: number): string[] {
   const logs = clients.map(one => ({ node: one.node, told: one.told.slice(startOf(one, members)) }))
   const found: string[] = []
   const seen = new Map<string, { readonly node: number; readonly told: readonly string[] }>()

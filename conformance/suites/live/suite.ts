@@ -178,7 +178,7 @@ async function playRing(plan: Plan) {
   const ring = new Ring(real, muster, { ...options, views: viewGroup })
   const all = [...real, ...muster].sort((a, b) => a - b)
   const roles: Roles = {
-    ...{ all, real: real.at(-1) as number, muster: muster.at(-1) as number, musters: muster },
+    all, real: real.at(-1) as number, muster: muster.at(-1) as number, musters: muster,
     first: all[0] as number,
   }
   let played = 0

@@ -55,7 +55,7 @@ function recording(seen: Seen, given = streams()) {
 
 it('accepts a ring that behaves as the reducers do', () => {
   expect(compare(recording(quorate, streams(9)), machine)).toEqual({
-    ...{ looks: 11, turns: 2, late: 0, rings: 1, orderDependent: 0, exhaustive: 1, lateDependent: 0, unexplained: [], violations: [] },
+    looks: 11, turns: 2, late: 0, rings: 1, orderDependent: 0, exhaustive: 1, lateDependent: 0, unexplained: [], violations: [],
   })
 })
 

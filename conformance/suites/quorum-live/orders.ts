@@ -66,7 +66,7 @@ function explore(
   const known = new Set<string>()
   const turn = serviced ? turnOfService : speak
   let first: SearchState = {
-    ...{ states: begun.map(one => one.state), pending: begun.map(one => one.pending), awaitsTurn: begun.map(() => true) },
+    states: begun.map(one => one.state), pending: begun.map(one => one.pending), awaitsTurn: begun.map(() => true),
   }
   for (const i of late ? [] : members.keys()) first = afterLocalStep(members, first, turn, i)
   const open = [first]

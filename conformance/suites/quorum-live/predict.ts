@@ -166,15 +166,13 @@ export class Prediction {
     const modelNode = votequorumNode(conf, this.#machine, node, 'InTurn')
     if (!made || !modelNode) return true
     const running: RunningNode = {
-      ...{
-        node: made,
-        modelNode,
-        state: initialState(made, this.#stored.get(node)),
-        timers: new Map(),
-        rings: 0,
-        received: false,
-        ring: undefined,
-      },
+      node: made,
+      modelNode,
+      state: initialState(made, this.#stored.get(node)),
+      timers: new Map(),
+      rings: 0,
+      received: false,
+      ring: undefined,
     }
     this.#alive.set(node, running)
     // A node does not receive the undelivered messages of its previous incarnation.

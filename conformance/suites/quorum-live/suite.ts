@@ -44,7 +44,7 @@ export async function quorumLive(): Promise<SuiteResult> {
   const failures = results.filter(one => one.lines.length > 0)
   const sum = (of: (one: Result) => number) => results.reduce((all, one) => all + of(one), 0)
   return {
-    ...{ suite, played: rounds, matched: rounds - failures.length, leftOut: [] },
+    suite, played: rounds, matched: rounds - failures.length, leftOut: [],
     looks: sum(one => one.looks),
     failures: failures.map(one => ({ name: `${one.name}: ${rerunCommand(one.seed)}`, lines: one.lines })),
     told: [

@@ -22,8 +22,8 @@ export function resourcesIn(folder: string): readonly Resource[] {
     { id: 'power', agent: 'stonith:fence_muster', parameters: { password } },
     { id: 'web', ...trial, monitor: 1_000 },
     {
-      ...{ id: 'service', agent: 'ocf:heartbeat:Dummy', on: node => ({ state: serviceFile(folder, node) }) },
-      ...{ meta: { 'migration-threshold': '2' }, monitor: 300 },
+      id: 'service', agent: 'ocf:heartbeat:Dummy', on: node => ({ state: serviceFile(folder, node) }),
+      meta: { 'migration-threshold': '2' }, monitor: 300,
     },
     { id: 'slow', ...trial, on: node => (node === 'beta' ? { delay: '60s' } : {}), prefers: 'beta', start: 2_000 },
     { id: 'stubborn', agent: 'ocf:muster:Trial', parameters: { ...parameters, fail: refusal(folder) } },
