@@ -37,9 +37,9 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** All packets have one address, so nodes are known by what they say of themselves. */
+/** All frames have the same IP addresses, so only the node ids in the packets identify the senders. */
 const frameOf = ({ packet }: Sent) => ethernet(ipv4(udp(5405, 5405, encodePacket(packet))))
-/** As a file, each packet up to `snap` bytes. */
+/** Builds a pcap file in which each frame is truncated to `snap` bytes. */
 const fileOf = (all: readonly Sent[], snap = 65_535) =>
   pcap(
     1,
@@ -54,12 +54,12 @@ function put(name: string, bytes: Uint8Array): string {
   return file
 }
 
-/** What the command prints, and how it exits. */
+/** Returns the output and exit code of `muster conform`. */
 const conform = (...files: readonly string[]) => conformed(files, {})
 const conformed = (files: readonly string[], options: ConformOptions) => printed(() => run(files, options), folder)
 
 describe('muster conform on captures', () => {
-  test('knows a capture by its content, gzipped or not', async () => {
+  test('recognises a capture by its content, gzipped or not', async () => {
     const bytes = fileOf(tokensOnly)
     expect([bytes, gzipSync(bytes), Uint8Array.of(0x0a, 0x0d, 0x0d, 0x0a)].map(one => isCapture(one))).toEqual(
       Array(3).fill(true),
@@ -73,7 +73,7 @@ describe('muster conform on captures', () => {
     const { exit, text } = await conform(put('good.bin', gzipSync(bytes)))
     expect([exit, text]).toEqual([0, 'accepted: good.bin: 25 datagrams of 3 nodes\n  checked against: WireLaws\n'])
   })
-  test('names the packet, the law and what led there', async () => {
+  test('reports the packet, the violated property and the preceding events', async () => {
     const { exit, text } = await conform(put('fallen.pcap', fileOf(fallen)))
     expect(exit).toBe(1)
     const law = /property seqNeverFalls spec\/wire-laws\.mu:\d+:\d+: inLine\(w, token\)/
@@ -95,7 +95,7 @@ describe('muster conform on captures', () => {
       '',
     ])
   })
-  test('judges a file that ends in a packet up to there, and says so', async () => {
+  test('checks a truncated file up to the truncation, and reports it', async () => {
     const cut = await conform(put('cut.pcap', fileOf(tokensOnly).subarray(0, -5)))
     expect([cut.exit, cut.text.split('\n')]).toEqual([
       0,
@@ -109,7 +109,7 @@ describe('muster conform on captures', () => {
     const more = await conform(put('cut-fallen.pcap', fileOf([...fallen, token(15, 5)]).subarray(0, -5)))
     expect([more.exit, more.text.split(':')[0]]).toEqual([1, 'rejected'])
   })
-  test('tells how many datagrams were caught in part, and how to catch them whole', async () => {
+  test('reports how many datagrams were truncated, and how to capture them whole', async () => {
     const few = await conform(put('few.pcap', fileOf(tokensOnly, 150)))
     expect([few.exit, few.text.split('\n')]).toEqual([
       0,
@@ -130,7 +130,7 @@ describe('muster conform on captures', () => {
     const bad = await conform(put('bad.pcap', fileOf(fallen, 150)))
     expect([bad.exit, bad.text.split(':')[0]]).toEqual([1, 'rejected'])
   })
-  test('says nothing of what is damaged, or none of corosync', async () => {
+  test('gives no verdict on a damaged file, or on one without corosync traffic', async () => {
     const bytes = fileOf(tokensOnly)
     const damaged = await conform(put('damaged.pcap', bytes.fill(255, 24 + 2 * 103 + 8, 24 + 2 * 103 + 12)))
     expect([damaged.exit, damaged.text.split('\n')[0]]).toEqual([
@@ -147,7 +147,7 @@ describe('muster conform on captures', () => {
       ].join(''),
     })
   })
-  test('knows knet, and says where its key is', async () => {
+  test('recognises knet, and reports where to find its key', async () => {
     const ping = Uint8Array.from([1, 0x81, 0, 1, 0, 0, 2, ...Array(16).fill(9), 0, 0, 1])
     const sealed = [80, 80, 112, 96].map((size, i) => Uint8Array.from({ length: size }, (_, at) => (at * 89 + i) & 255))
     const sent = (payloads: readonly Uint8Array[], port = 5405) =>
@@ -168,7 +168,7 @@ describe('muster conform on captures', () => {
     for (const one of others)
       expect((await conform(put('none.pcap', one))).text).toContain('it contains no readable corosync')
   })
-  test('judges an encrypted ring with its key, and says what is wrong with another', async () => {
+  test('checks an encrypted ring with its key, and reports a wrong key', async () => {
     const key = Buffer.alloc(128, 7)
     const { seal } = sealer({ cipher: 'aes128', hash: 'sha1' }, key)
     const head = { kind: 'data', compression: 0, broadcast: false, fragments: 1, fragment: 0, channel: 0 } as const
@@ -185,7 +185,7 @@ describe('muster conform on captures', () => {
     })
     expect((await using(key.subarray(1))).exit).toBe(4)
   })
-  test('rejects nothing for the order of captures that were merged by clocks that differ', async () => {
+  test('does not reject captures that were merged with skewed clocks', async () => {
     const frame = ({ by, to, packet }: Sent) => ethernet(ipv4(udp(5405, 5405, encodePacket(packet)), { from: by, to }))
     const seenBy = (node: number, late: number) =>
       wholeRun.flatMap((one, i) => (one.by === node || one.to === node ? [{ at: i + late, frame: frame(one) }] : []))
@@ -207,7 +207,7 @@ describe('muster conform on captures', () => {
       })
     }
   })
-  test('rejects what a router shows twice', async () => {
+  test('rejects a violation in a router capture that has each packet twice', async () => {
     const frames = fallen.flatMap(({ by, to, packet }) => {
       const ip = ipv4(udp(5405, 5405, encodePacket(packet)), { from: by, to })
       return [sll2(ip, 0, by), sll2(ip, 4, to)]
@@ -215,7 +215,7 @@ describe('muster conform on captures', () => {
     const { exit, text } = await conform(put('router.pcap', pcap(276, frames)))
     expect([exit, text]).toEqual([1, expect.stringContaining('property seqNeverFalls')])
   })
-  test('judges a ring over IPv6', async () => {
+  test('checks a ring over IPv6', async () => {
     const file = (all: readonly Sent[]) =>
       pcap(
         1,
@@ -227,7 +227,7 @@ describe('muster conform on captures', () => {
     const { exit, text } = await conform(put('six-fallen.pcap', file(fallen)))
     expect([exit, text]).toEqual([1, expect.stringContaining('from node 3, [fd00::3]:5405 to [fd00::1]:5405')])
   })
-  test('judges whatever a file holds, or says why not', () => {
+  test('returns a verdict for any corrupted file', () => {
     const frames = wholeRun.map(({ by, to, packet }) =>
       ethernet(ipv4(udp(5405, 5405, encodePacket(packet)), { from: by, to })),
     )
@@ -246,14 +246,14 @@ describe('muster conform on captures', () => {
     )
     expect([...judgements].sort()).toEqual(['accepted', 'rejected', 'undetermined'])
   })
-  test('judges several captures each for itself, and no trace among them', async () => {
+  test('checks several captures separately, and refuses a trace among them', async () => {
     const [good, bad] = [put('a.pcap', fileOf(tokensOnly)), put('b.pcap', fileOf(fallen))]
     expect((await conform(good, bad, good)).exit).toBe(1)
     const trace = path.join(folder, 'c.jsonl')
     writeFileSync(trace, '{}\n')
     expect((await conform(good, trace)).exit).toBe(4)
   })
-  test('a multicast from an address of which nobody has spoken is not held against who sends it', () => {
+  test('does not reject a multicast from an address that belongs to no known node', () => {
     const judgement = checkCapture(captured([plain(2, 1, 1, {}, 3), plain(2, 1, 1)]), laws)
     expect([judgement.judgement, judgement.notes]).toEqual(['accepted', ['multicasts with an unknown sender: 2']])
     expect(reportCapture({ ...judgement, file: 'x' })).toContain('not checked: multicasts')
@@ -261,11 +261,11 @@ describe('muster conform on captures', () => {
 })
 
 describe('the suite of captures', () => {
-  test('mutants of a made-up ring are rejected where they show', () => {
+  test('mutants of a synthetic ring are rejected at the expected packet', () => {
     const trials = tried([{ name: 'ring', datagrams: () => capturedTwice(wholeRun) }], laws, 140)
     expect(trials.filter(({ line }) => line !== undefined)).toEqual([])
   })
-  test('each mutation changes something, and nothing before the packet that it names', () => {
+  test('each mutation reports the first packet that it changes', () => {
     const datagrams = capturedTwice(wholeRun)
     for (const [kind, mutation] of Object.entries(mutations)) {
       const mutated = mutation(recordedOf(datagrams), { ...fixed, between: least => least })
@@ -273,7 +273,7 @@ describe('the suite of captures', () => {
       expect([kind, first]).toEqual([kind, mutated?.changed])
     }
   })
-  test('plays the captures of a corpus, and is skipped without one', async () => {
+  test('checks the captures of a corpus, and is skipped without one', async () => {
     expect((await captures({ corpus: undefined })).skipped).toMatch('no corpus')
     expect((await captures({ corpus: path.join(folder, 'nowhere') })).skipped).toMatch('no corpus')
     const corpus = path.join(folder, 'corpus')
@@ -286,7 +286,7 @@ describe('the suite of captures', () => {
   })
 })
 
-/** A stream that always takes the first. */
+/** A stub of `Random` that always picks the first item. */
 const fixed = {
   next: () => 0,
   chance: () => false,

@@ -11,7 +11,7 @@ import { totals } from '../../checker/explain/report.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { captureFiles, thinnedOf, tried } from './suite.ts'
 
-/** What was done to a ring, or seen of it, at `t` seconds since 1970. */
+/** An injected fault or an observed ring, at `t` seconds since 1970. */
 interface Event {
   readonly t: number
   readonly event: string
@@ -26,12 +26,12 @@ interface Run {
 }
 
 const mutants = 60
-/** In microseconds: a cut shows with the next ping. */
+/** In microseconds. A link failure becomes visible only with the next ping. */
 const tolerance = 1.5e6
 
 /**
- * Each capture below CORPUS/knet is accepted and explained to its end, and its story has the rings and cuts that NAME.json lists. Without
- * NAME.authkey an encrypted one asks for its key. Mutants of the messages are rejected.
+ * Each capture below CORPUS/knet must be accepted and fully explained, and its timeline must have the rings and link failures that
+ * NAME.json lists. Without NAME.authkey, the report on an encrypted capture must ask for the key. Mutants must be rejected.
  */
 export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'knet-captures'
@@ -45,7 +45,7 @@ export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResul
   const sources = runs.map(run => ({ name: run.name, datagrams: () => messagesOf(run) }))
   const checked = runs.map(run => check(run, laws))
   const trials = [...thinnedOf(sources, laws), ...tried(sources, laws, mutants)]
-  // A few short rings do not have a place for every kind of mutant.
+  // These captures are few and short, so some mutations apply to none of them.
   const placed = trials.filter(({ line }) => !line?.startsWith('no capture has a place'))
   const all = [...checked, ...placed.map(({ name, line }) => ({ name, lines: line === undefined ? [] : [line] }))]
   const failures = all.filter(({ lines }) => lines.length > 0).map(({ name, lines }) => ({ name, lines }))

@@ -7,15 +7,15 @@ import { encodePayload } from '../../../src/formats/totem/payload.ts'
 import { at, firstOf, type Mutated, type Recorded, sameRing, type Told } from './recorded.ts'
 
 /**
- * A node sends a message of its own before the recovery of its ring is over. Either what it passes on of an old ring is
- * sent plain, or a message is put in, and all numbers of the ring behind it are one more: nothing else is wrong then.
+ * Makes a node send a new message before the recovery of its ring has ended. Either a recovered message of an old ring loses its
+ * encapsulation, or a message is inserted and all later sequence numbers of the ring are incremented, so that nothing else is wrong.
  */
 export function plainInRecovery(recorded: Recorded, random: Random): Mutated | undefined {
   const old = firstOf(recorded, 'EncapsulatedMcast')
   return old.length > 1 && random.chance(0.5) ? unwrapped(recorded, old, random) : putIn(recorded, random)
 }
 
-/** Shown by the first that is passed on behind it, or by the token that counts it. */
+/** Removes an encapsulation. The next recovered message, or the token that counts this message, reveals the fault. */
 function unwrapped(recorded: Recorded, old: readonly Told<EncapsulatedMcast>[], random: Random): Mutated {
   const { datagrams, told } = recorded
   const one = random.pick(old)
@@ -32,7 +32,7 @@ function unwrapped(recorded: Recorded, old: readonly Told<EncapsulatedMcast>[], 
   return { datagrams: result, changed, shown: shown ? at(datagrams, shown.place).index : changed }
 }
 
-/** Shown by the next token, which counts it. */
+/** Inserts a new message. The next token counts it, and so reveals the fault. */
 function putIn(recorded: Recorded, random: Random): Mutated | undefined {
   const { datagrams, told } = recorded
   const spots = spotsOf(recorded)
@@ -58,7 +58,7 @@ function putIn(recorded: Recorded, random: Random): Mutated | undefined {
   return { datagrams: all.map((one, index) => ({ ...one, index })), changed: next.place, shown: next.place + 1 }
 }
 
-/** Two tokens in a row of a ring's recovery, of which all was seen from its commit token on. */
+/** Finds pairs of consecutive tokens in the first four rotations of a ring whose commit token was captured. */
 function spotsOf(recorded: Recorded): { readonly token: Told<OrfToken>; readonly next: Told<OrfToken> }[] {
   const members = new Map<string, number>()
   const name = ({ rep, seq }: RingId) => `${rep}.${seq}`
@@ -75,7 +75,7 @@ function spotsOf(recorded: Recorded): { readonly token: Told<OrfToken>; readonly
   })
 }
 
-/** The packet as it would be with one number more on the ring, behind the one that this token counts. */
+/** Renumbers a packet as if one more message had been sent on `ring` right after the given token. */
 function shifted(packet: Packet, ring: RingId, { seq, tokenSeq }: OrfToken): Packet {
   const up = (number: number) => (number > seq ? number + 1 : number)
   switch (packet.kind) {

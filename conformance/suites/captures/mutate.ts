@@ -5,7 +5,7 @@ import type { Join, Mcast, OrfToken, Packet } from '../../../src/formats/totem/p
 import { plainInRecovery } from './mutate-recovery.ts'
 import { at, firstOf, type Mutated, type Mutation, type Recorded, sameRing, type Told } from './recorded.ts'
 
-/** By name: what is made wrong. Each leaves all else as it was, so that one law alone can tell. */
+/** The mutations by name. Each injects one fault and changes nothing else, so that a single property has to detect it. */
 export const mutations: Readonly<Record<string, Mutation>> = {
   'token seq lowered': lowerToken,
   'number given twice': numberTwice,
@@ -16,7 +16,7 @@ export const mutations: Readonly<Record<string, Mutation>> = {
   'token from who does not hold it': tokenByOther,
 }
 
-/** Writes another packet in the place of one and of all its later copies. */
+/** Replaces a packet and all its later copies. */
 function replaced({ datagrams, told }: Recorded, { place, bytes }: Told, packet: Packet, shown = place): Mutated {
   const payload = encodePacket(packet)
   const result = [...datagrams]
@@ -40,7 +40,7 @@ function lowerToken(recorded: Recorded, random: Random): Mutated | undefined {
   )
   if (!one) return undefined
   const seq = random.between(0, one.packet.seq - 1)
-  // An aru above it would show by itself; that is not what is tried here.
+  // An aru above seq would be a second fault, which is not under test here.
   return replaced(recorded, one, { ...one.packet, seq, aru: Math.min(one.packet.aru, seq) })
 }
 
@@ -55,7 +55,7 @@ function numberTwice(recorded: Recorded, random: Random): Mutated | undefined {
   return pair && replaced(recorded, pair.one, { ...pair.one.packet, seq: random.pick(pair.earlier).packet.seq })
 }
 
-/** Two messages of one visit change places, for every destination; what is sent again later stays. */
+/** Swaps two messages of one token visit, for every destination. Later retransmissions are unchanged. */
 function swapOrder(recorded: Recorded, random: Random): Mutated | undefined {
   const { datagrams, told } = recorded
   const all = firstOf(recorded, 'Mcast', 'OrfToken')
@@ -85,7 +85,7 @@ function swapOrder(recorded: Recorded, random: Random): Mutated | undefined {
     const payload = payloads.get(one.bytes)
     if (payload && one.place < next.place) result[one.place] = { ...at(datagrams, one.place), payload }
   }
-  // The second shows it to whom the first was sent as well.
+  // The fault is visible once one destination has been sent both messages.
   const shown = told.find(
     one => one.bytes === second.bytes && at(datagrams, one.place).to.address === at(datagrams, first.place).to.address,
   )
@@ -128,7 +128,7 @@ function joinFalls(recorded: Recorded, random: Random): Mutated | undefined {
   }
   const chosen = pickOne(
     random,
-    // A copy that goes out of a router has come in before: it is heard as what arrives.
+    // The checker uses a router's incoming copy of a packet, so an outgoing copy is not mutated.
     able.filter(({ one }) => at(recorded.datagrams, one.place).direction !== 'out'),
   )
   if (!chosen) return undefined

@@ -4,11 +4,11 @@ import type { RingId } from '../../../src/formats/totem/bytes.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import type { Packet } from '../../../src/formats/totem/packet.ts'
 
-/** A datagram of corosync in a capture, decoded; `place` is where it stands in `Recorded.datagrams`. */
+/** A decoded Totem packet; `position` is its index in `Recorded.datagrams`. */
 export interface Told<P extends Packet = Packet> {
   readonly packet: P
   readonly place: number
-  /** Its bytes: equal for copies of one message, and for what is sent again. */
+  /** The raw bytes, which are equal for all copies and retransmissions of one message. */
   readonly bytes: string
 }
 
@@ -17,15 +17,15 @@ export interface Recorded {
   readonly told: readonly Told[]
 }
 
-/** A capture in which one thing is wrong. */
+/** A capture with one injected fault. */
 export interface Mutated {
   readonly datagrams: readonly Datagram[]
-  /** The first packet that is not what it was, and the first that shows it: a judge has to stop there. */
+  /** `changed` is the first altered packet. `shown` is the first packet that reveals the fault, where the checker must reject. */
   readonly changed: number
   readonly shown: number
 }
 
-/** Makes one such mistake at a place that `random` picks; `undefined` where the capture has none that fits. */
+/** Injects one fault at a random position. Returns `undefined` if the mutation applies nowhere in the capture. */
 export type Mutation = (recorded: Recorded, random: Random) => Mutated | undefined
 
 export function recordedOf(datagrams: readonly Datagram[]): Recorded {
@@ -40,7 +40,7 @@ export function recordedOf(datagrams: readonly Datagram[]): Recorded {
 
 export const sameRing = (a: RingId, b: RingId) => a.rep === b.rep && a.seq === b.seq
 
-/** Those of a kind, the first of all copies of one message only. */
+/** Returns the first copy of each packet of the given kinds. */
 export function firstOf<K extends Packet['kind']>(
   { told }: Recorded,
   ...kinds: readonly K[]

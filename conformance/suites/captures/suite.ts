@@ -10,16 +10,16 @@ import { mutations } from './mutate.ts'
 import { type Mutated, recordedOf } from './recorded.ts'
 import { thinnings } from './thin.ts'
 
-/** As many mutants are made, of one seed. */
+/** The number of mutants, all generated from one seed. */
 export const mutants = 200
 const seed = 1
-/** Captures that one mutation is tried on until one has a place for it. */
+/** The maximum number of captures that are drawn to find one to which a mutation applies. */
 const tries = 50
 
 /**
- * Every capture of a real ring below the corpus keeps the laws of the wire, also when packets are taken out of it, and
- * 200 captures in which one thing was made wrong do not: each is rejected at the first packet that shows it, no earlier
- * and no later. Those below CORPUS/knet have a suite of their own.
+ * Tests the capture checker. Every capture of a real ring in the corpus must satisfy the wire properties, also after packets are removed.
+ * Each of 200 mutants with one injected fault must be rejected exactly at the first packet that reveals the fault. The captures below
+ * CORPUS/knet have their own suite.
  */
 export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'captures'
@@ -62,7 +62,7 @@ export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
 export interface Trial {
   readonly kind: string
   readonly name: string
-  /** What went wrong; absent when it was rejected where it has to be. */
+  /** The failure message, or `undefined` if the verdict was the expected one. */
   readonly line: string | undefined
 }
 
@@ -71,16 +71,16 @@ export interface Source {
   readonly datagrams: () => readonly Datagram[]
 }
 
-/** A capture in which one thing was made wrong; without `mutated` no capture has a place for it. */
+/** A generated mutant. `mutated` is `undefined` if the mutation applied to none of the captures tried. */
 export interface Drawn {
   readonly kind: string
   readonly name: string
-  /** The capture that it was made of. */
+  /** The name of the original capture. */
   readonly source: string | undefined
   readonly mutated: Mutated | undefined
 }
 
-/** Mutants of these captures, as many of each kind; the same captures, the same mutants. */
+/** Generates mutants deterministically, using each mutation in turn. */
 export function* drawn(sources: readonly Source[], count = mutants): Generator<Drawn> {
   const kinds = Object.keys(mutations)
   const loaded = new Map<string, ReturnType<typeof recordedOf>>()
@@ -102,7 +102,7 @@ export function* drawn(sources: readonly Source[], count = mutants): Generator<D
   }
 }
 
-/** Judges mutants of these captures. */
+/** Checks that mutants of these captures are rejected at the expected packet. */
 export function tried(sources: readonly Source[], laws: WireLaws, count = mutants): Trial[] {
   return Array.from(drawn(sources, count), ({ kind, name, mutated }) => ({
     kind,
@@ -113,7 +113,7 @@ export function tried(sources: readonly Source[], laws: WireLaws, count = mutant
   }))
 }
 
-/** Judges each capture with packets taken out of it, once in each way. */
+/** Checks that no capture is rejected after each kind of packet loss. */
 export function thinnedOf(sources: readonly Source[], laws: WireLaws): Trial[] {
   const draw = random(seed).fork(mutants)
   return sources.flatMap(({ name, datagrams }) => {
@@ -149,7 +149,7 @@ function sayJudgement(judgement: CaptureJudgement): string {
   return `rejected at packet ${packet} by ${law}: ${what}`
 }
 
-/** Below a folder, in the order of their paths. */
+/** Lists the captures below a folder, sorted by path. */
 export function captureFiles(folder: string): string[] {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   return names.filter(name => /\.(pcap|pcapng|cap)(\.gz)?$/.test(name)).sort()

@@ -1,7 +1,7 @@
 import type { Random } from '../../../src/core/random.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 
-/** Takes packets out of a capture, as a real one may lack them: a law that then breaks asked for more than was seen. */
+/** Removes packets, as a real capture may miss them. A property that then fails wrongly assumes a complete capture. */
 export type Thinning = (datagrams: readonly Datagram[], random: Random) => readonly Datagram[]
 
 export const thinnings: Readonly<Record<string, Thinning>> = {

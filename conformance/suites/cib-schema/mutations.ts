@@ -23,13 +23,13 @@ export function byName(roots: readonly Element[]): ByName {
 
 interface Draw {
   readonly r: Random
-  /** Any element of the corpus, or one with this name. */
+  /** Draws an element of the corpus, with this name if one is given. */
   readonly donor: (name?: string) => Element
-  /** Any element of the CIB that is mutated. */
+  /** Draws an element of the CIB that is being mutated. */
   readonly neighbour: () => Element
 }
 
-/** What replaces the element, or nothing if the mutation does not apply to it. */
+/** Returns the elements that replace the target, or `undefined` if the mutation does not apply to it. */
 type Mutation = (target: Element, draw: Draw) => readonly Element[] | undefined
 
 const oddValues: readonly string[] = [
@@ -110,7 +110,7 @@ const mutations: Readonly<Record<string, Mutation>> = {
   })),
 }
 
-/** One mistake, or one harmless change. `corpus` supplies elements, attributes and values. */
+/** Applies one random mutation, which may leave the CIB valid. `corpus` supplies elements, attributes and values. */
 export function mutate(root: Element, corpus: ByName, r: Random): Mutant {
   const own = byName([root])
   const from = (all: ByName, name = r.pick([...all.keys()])): Element => r.pick(all.get(name) as readonly Element[])

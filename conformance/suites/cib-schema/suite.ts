@@ -16,17 +16,17 @@ const cibadmin = '/usr/sbin/cibadmin'
 const folders = ['pacemaker-scheduler/xml', 'cibs-as-published']
 
 interface Original extends Mutant {
-  /** Of its elements. */
+  /** The names of its elements. */
   readonly names: ReadonlySet<string>
 }
 
 interface Verdicts {
-  /** Why each refuses the CIB, if it does. */
+  /** Each field is that validator's error message, or `undefined` if it accepts the CIB. */
   readonly muster: string | undefined
   readonly pacemaker: string | undefined
 }
 
-/** Muster's validation beside that of cibadmin, on the CIBs of the corpus and on seeded mutations of them. */
+/** Compares Muster's schema validation with cibadmin's, on the CIBs of the corpus and on seeded mutations of them. */
 export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> {
   if (corpus === undefined || !folders.every(one => existsSync(path.join(corpus, one))))
     return skipped(suite, 'the corpus has no CIBs')
@@ -42,7 +42,7 @@ export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> 
     ...originalOf(everyElement, 'every-element.ts'),
   ]
   const donors = byName(originals.map(one => one.root))
-  // A CIB is drawn by one of its elements, so that those with ACLs or alerts get their share.
+  // An element name is drawn first and then a CIB that has it, so that CIBs with ACLs or alerts are drawn often enough.
   const holders = [...donors.keys()].map(name => originals.filter(one => one.names.has(name)))
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-schema-'))
   const counts = new Map<string, number>()
@@ -77,7 +77,7 @@ function cibsIn(folder: string): readonly Original[] {
   return files.sort().flatMap(name => originalOf(readFileSync(path.join(folder, name), 'utf8'), name))
 }
 
-/** Without its status, which has no schema. */
+/** Parses a CIB and empties its status section, which has no schema. */
 function originalOf(text: string, what: string): readonly Original[] {
   const { root: whole } = readXml(text, what)
   if (whole?.name !== 'cib') return []

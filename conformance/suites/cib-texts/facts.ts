@@ -4,13 +4,13 @@ import { type Element, within } from '../../../src/formats/cib/xml.ts'
 const resources = /^(?:primitive|group|clone|master|bundle|template)$/
 const named = /^(?:primitive|group|clone|master|bundle|template|tag|obj_ref|resource_ref)$/
 
-/** What an attribute is when it is left out. */
+/** The default values of attributes. */
 const usual = new Set(
   `first-action=start then-action=start kind=mandatory symmetrical=true sequential=true require-all=true boolean-op=and
   rsc-role=2 with-rsc-role=2 type=member type=string interval=0`.split(/\s+/),
 )
 
-/** What a configuration says, one sentence for each thing, without made-up ids and differences in spelling. */
+/** Normalises a configuration to a set of facts, one for each item, ignoring generated ids and differences in spelling. */
 export function factsOf(root: Element): ReadonlySet<string> {
   const sections = within(root, 'configuration')?.children.filter(one => !/^(?:alerts|acls)$/.test(one.name)) ?? []
   return new Set(sections.flatMap(({ name, children }) => children.flatMap(one => facts(one, name))))

@@ -7,7 +7,7 @@ import { factsOf } from './facts.ts'
 
 const suite = 'cib-texts'
 
-/** Where the XML was not made from the text alone. */
+/** The cases that are left out because their XML does not correspond to the text, with the reasons. */
 const otherwise: Readonly<Record<string, string>> = {
   '08-address-with-a-role-it-has-not.pcs': 'the XML does not have failure-timeout on the primitive',
   '21-both-halves-run-it.pcs': 'the XML has other resources in the groups',
@@ -16,8 +16,8 @@ const otherwise: Readonly<Record<string, string>> = {
 }
 
 /**
- * Texts of pcs and crm as people published them, beside the XML of the same cluster. Those of crm are whole, and have to say just
- * what the XML says. Those of pcs are parts: every line has to be read, and all that is not assumed has to be in the XML.
+ * Compares published pcs and crm texts with the XML of the same cluster. A crm text is complete, so it must yield the same facts as the
+ * XML. A pcs text is partial: every line must be parsed, and every fact that the parser did not assume must be in the XML.
  */
 export async function cibTexts({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'cibs-as-published')

@@ -1,17 +1,17 @@
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { Verdict } from './real.ts'
 
-/** Why a file may be refused by one and accepted by the other. */
+/** A known reason why only one of corosync and Muster refuses a file. */
 export interface Explained {
   readonly name: string
   readonly reason: string
-  /** What corosync says when it alone refuses the file. */
+  /** Matches corosync's message when only corosync refuses the file. */
   readonly corosync?: RegExp
-  /** Each error that Muster has when it alone does. */
+  /** Matches an error of Muster's when only Muster refuses the file. */
   readonly Muster?: RegExp
 }
 
-/** Every difference that there may be. */
+/** All permitted differences. */
 export const explained: readonly Explained[] = [
   {
     name: 'files of the machine',

@@ -2,7 +2,7 @@ import type { Random } from '../../../src/core/random.ts'
 import type { Kind } from '../../../src/formats/value-kinds.ts'
 import * as words from '../../../src/formats/vocabulary.ts'
 
-/** A good file, changed in one to three places as people change files. */
+/** Generates a corosync.conf by applying one to three typical edits to a valid file. */
 export function randomFile(random: Random, keyfile: string): string {
   let lines = random.pick(goodFiles(keyfile)).split('\n')
   const changes = random.pick([1, 1, 1, 2, 3])
@@ -10,7 +10,7 @@ export function randomFile(random: Random, keyfile: string): string {
   return lines.join(random.chance(0.05) ? '\r\n' : '\n')
 }
 
-/** All addresses are this machine's, since corosync looks for its own. */
+/** All node addresses are loopback addresses, since corosync looks for a local one. */
 function goodFiles(keyfile: string): readonly string[] {
   const node = (id: number, more = '') =>
     `  node {\n    ring0_addr: 127.0.0.${id}\n    nodeid: ${id}\n    name: node${id}\n${more}  }\n`
@@ -40,7 +40,7 @@ const vocabularies = {
   resources: words.resourcesWords,
 }
 
-/** An option more, in the section that it belongs to; or with a value of its own where the section has it. */
+/** Adds an option to its section, or changes its value if the section already has it. */
 const setOption: Act = (lines, random) => {
   const section = random.pick(Object.keys(vocabularies) as (keyof typeof vocabularies)[])
   const [key, kind] = random.pick(Object.entries(vocabularies[section].keys))
@@ -53,7 +53,7 @@ const setOption: Act = (lines, random) => {
   return known < 0 ? lines.toSpliced(open + 1, 0, line) : lines.toSpliced(known, 1, line)
 }
 
-/** A value that is there, dressed up. */
+/** Rewrites an existing option with unusual quoting, spacing or punctuation. */
 const dress: Act = (lines, random) =>
   change(lines, random, isKey, line => {
     const [key, value] = [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()]
@@ -151,7 +151,7 @@ const addresses = ['127.0.0.1', '127.0.0.2', '127.0.0.9', '127.1', '::1', 'fd00:
 function valuesOf(key: string, kind: Kind): readonly string[] {
   if (/addr$/.test(key)) return [...addresses, '239.192.1.1', 'ff15::1', '']
   if (key === 'provider') return ['corosync_votequorum', 'corosync_votequorum # it', 'votequorum', 'corosync_ykd']
-  // Other files than these two are the machine's matter.
+  // Whether any other path exists depends on the machine.
   if (/^(log|key)file$|^state_dir$/.test(key)) return ['/dev/null', '/nowhere/at/all']
   switch (kind.takes) {
     case 'number':

@@ -2,21 +2,21 @@ import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 
-/** What real corosync says of a file. */
+/** The verdict of real corosync on a file. */
 export interface Verdict {
   readonly accepted: boolean
-  /** Its words, without their times. */
+  /** Its output, without timestamps. */
   readonly message: string
 }
 
 const patience = 10_000
 
-/** `corosync -t` reads a file, says whether it would start with it, and ends. `undefined`: there is no corosync here. */
+/** Runs `corosync -t`, which only validates the file. Resolves to `undefined` if corosync is not installed. */
 export function askCorosync(text: string, folder: string, name: string): Promise<Verdict | undefined> {
   const file = path.join(folder, `${name}.conf`)
   writeFileSync(file, text)
   return new Promise((resolve, reject) => {
-    // It opens the log file that it is told of, from the folder where it stands.
+    // corosync opens the configured log file relative to its working directory.
     execFile('corosync', ['-t', '-c', file], { cwd: folder, timeout: patience }, (error, stdout, stderr) => {
       if (error && 'code' in error && error.code === 'ENOENT') resolve(undefined)
       else if (error?.killed) reject(new Error(`corosync -t has no answer to ${file} after ${patience} ms`))

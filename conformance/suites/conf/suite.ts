@@ -11,8 +11,8 @@ import { askCorosync, type Verdict } from './real.ts'
 type Part = Pick<SuiteResult, 'matched' | 'played' | 'failures' | 'leftOut'> & { readonly told?: string }
 
 /**
- * Muster reads a corosync.conf as corosync does: files that clusters ran with load; where a verdict of corosync is known, or corosync
- * is here to be asked, both accept or refuse the same files, except for what `conf/explained.ts` has a reason for.
+ * Tests that Muster reads a corosync.conf as corosync does. The files of running clusters must load. Where corosync's verdict is
+ * recorded, or corosync is installed, both must accept or refuse the same files, except for the differences in `conf/explained.ts`.
  */
 export async function corosyncConf({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const parts = [...(corpus ? [loaded(corpus), ...judged(corpus)] : []), await randomFiles()]
@@ -31,7 +31,7 @@ export async function corosyncConf({ corpus }: SuiteOptions): Promise<SuiteResul
   return { ...result, skipped: result.leftOut.map(({ name, reason }) => `${name}: ${reason}`).join('; ') }
 }
 
-/** Files that clusters ran with. */
+/** Checks that the files of clusters that ran are accepted. */
 function loaded(corpus: string): Part {
   const files = ['corosync', 'vqsim'].flatMap(folder => {
     const below = path.join(corpus, folder)
@@ -46,7 +46,7 @@ function loaded(corpus: string): Part {
 }
 const ran: Verdict = { accepted: true, message: '' }
 
-/** Files with the verdict of corosync 3.1.7 beside them. */
+/** Compares with the recorded verdicts of corosync 3.1.7. */
 function judged(corpus: string): Part[] {
   return ['corosync-conf', 'confs-as-published'].flatMap(folder => {
     const table = path.join(corpus, folder, 'verdicts.tsv')
@@ -65,14 +65,14 @@ function judged(corpus: string): Part[] {
 const seed = Number(process.env.MUSTER_SEED ?? 1)
 const count = Math.ceil(300 * Number(process.env.MUSTER_TIMES ?? 1))
 
-/** Good files, changed as people change them; `MUSTER_SEED` draws others, `MUSTER_TIMES` more. */
+/** Compares with the installed corosync on random files. `MUSTER_SEED` selects other files, and `MUSTER_TIMES` multiplies their number. */
 async function randomFiles(): Promise<Part> {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-conf-'))
   const keyfile = path.join(folder, 'key')
   writeFileSync(keyfile, Buffer.alloc(256, 7))
   try {
     const files: Judged[] = []
-    // Each mostly waits for its own log.
+    // Each corosync process mostly waits for its logging, so several run in parallel.
     const atOnce = 4
     for (let i = 0; i < count; i += atOnce) {
       const texts = Array.from({ length: Math.min(atOnce, count - i) }, (_, j) =>
@@ -100,7 +100,7 @@ interface Judged {
   readonly name: string
   readonly text: string
   readonly real: Verdict
-  /** The file itself belongs to a failure: nobody else has it. */
+  /** A failure includes the text of the file, since it is stored nowhere else. */
   readonly shown?: boolean
 }
 

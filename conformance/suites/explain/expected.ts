@@ -1,12 +1,12 @@
-/** What is not explained of a capture: why, and how far it is. */
+/** The expected result for a capture that cannot be fully explained, and the reason. */
 export interface Expected {
-  /** Packets that are explained, and places where a node could not be followed. */
+  /** The minimum number of explained packets. `stops` is the maximum number of points at which the replay of a node fails. */
   readonly atLeast: number
   readonly stops: number
   readonly why: string
 }
 
-/** By the name of the file without its ending. All others are explained to the end. */
+/** The keys are file names without extensions. All other captures must be fully explained. */
 const expected: Readonly<Record<string, Expected>> = {
   h_linkdown3: {
     atLeast: 1_172,
@@ -30,7 +30,7 @@ const expected: Readonly<Record<string, Expected>> = {
   },
 }
 
-/** `file`: a path, with any ending. */
+/** Looks up a capture by its path, with any extension. */
 export function expectedOf(file: string): Expected | undefined {
   const name = file.replace(/^.*[\\/]/, '').replace(/\..*$/, '')
   return Object.hasOwn(expected, name) ? expected[name] : undefined

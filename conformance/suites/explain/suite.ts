@@ -9,12 +9,12 @@ import { captureFiles, datagramsOf, drawn, mutants, read, type Source } from '..
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { expectedOf } from './expected.ts'
 
-/** To find no way to explain a mutant takes some two seconds: three of each kind are tried, and MUSTER_TIMES=10 tries all. */
+/** Refuting a mutant takes about two seconds, so three of each kind are tried. MUSTER_TIMES=10 tries all. */
 const tried = Math.min(mutants, 21 * Number(process.env.MUSTER_TIMES ?? 1))
 
 /**
- * Every capture of a real ring below the corpus is explained as far as `expected.ts` says, by the machine alone; and captures in
- * which one thing was made wrong are not explained any more. It tells where that shows.
+ * Tests that the Totem machine reproduces the packets of every real capture in the corpus, except as listed in `expected.ts`, and that it
+ * cannot reproduce mutants with one injected fault. The suite reports how many packets later each fault is detected.
  */
 export async function explain({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'explain'
@@ -31,7 +31,7 @@ export async function explain({ corpus }: SuiteOptions): Promise<SuiteResult> {
     const lines = fallsShort(name, one)
     return lines.length > 0 ? [{ name, lines }] : []
   })
-  // Where a capture cannot be explained itself, that one of its mutants cannot either says nothing.
+  // A mutant proves nothing if its original capture is not explained either.
   const sources = explained
     .filter(({ one }) => one.judgement === 'explained')
     .map(({ name }) => ({ name, datagrams: () => datagramsOf(corpus, name) }))
@@ -56,7 +56,7 @@ export async function explain({ corpus }: SuiteOptions): Promise<SuiteResult> {
   }
 }
 
-/** What is written down of this capture and not reached; one that is new has to be explained to the end. */
+/** Lists where the result is worse than `expected.ts` allows. */
 function fallsShort(name: string, one: CaptureExplanation): string[] {
   const { explained, packets } = totals(one)
   const { atLeast = packets, stops = 0 } = expectedOf(name) ?? {}
@@ -78,7 +78,7 @@ function sayPackets(sums: readonly { explained: number; packets: number }[]): st
   return `${sum(one => one.explained)} of ${sum(one => one.packets)} packets that nodes sent`
 }
 
-/** Where explanations end, by packet. */
+/** Returns the indices of the packets at which the replay of a node fails. */
 function stopsOf({ nodes }: CaptureExplanation): ReadonlySet<number> {
   return new Set(nodes.flatMap(({ stops }) => stops.map(({ seen }) => seen.datagram.index)))
 }
@@ -86,11 +86,11 @@ function stopsOf({ nodes }: CaptureExplanation): ReadonlySet<number> {
 interface Caught {
   readonly kind: string
   readonly name: string
-  /** Packets from the first that is not what it was to the first that is not explained; `undefined` when all is explained. */
+  /** The distance from the first altered packet to the first unexplained one; `undefined` if the mutant is fully explained. */
   readonly after: number | undefined
 }
 
-/** How mutants of these captures fare, where the captures themselves end as given. */
+/** Replays mutants of these captures. `ends` holds the packets at which each original already fails; those are ignored. */
 function caughtOf(
   sources: readonly Source[],
   evs: AnyMachine,
@@ -111,7 +111,7 @@ function caughtOf(
   return caught
 }
 
-/** What a mutant makes impossible may show only in what comes of it: so many packets are looked at behind it. */
+/** A fault may be detectable only by its consequences, so this many later packets are replayed too. */
 const mostBehind = 1_000
 
 function* upTo(datagrams: readonly Datagram[], shown: number): Generator<Datagram> {

@@ -13,8 +13,8 @@ import { installAgents, workload } from './workload.ts'
 const rows: Readonly<Record<string, Row>> = { idle, start, large }
 
 /**
- * Muster beside the installed corosync and Pacemaker, one after the other on three lab hosts; needs root. MUSTER_ROWS and
- * MUSTER_STACKS choose among them. Pacemaker gets the row `large` only if MUSTER_STACKS names it.
+ * Benchmarks Muster and then the installed corosync and Pacemaker on three lab hosts, and needs root. MUSTER_ROWS and MUSTER_STACKS
+ * select benchmarks and stacks. Pacemaker runs the row `large` only if MUSTER_STACKS names it.
  */
 export async function benchBesidePacemaker(line: (what: string, value: string) => void): Promise<void> {
   const chosen = process.env.MUSTER_STACKS?.split(',')
@@ -33,7 +33,7 @@ export async function benchBesidePacemaker(line: (what: string, value: string) =
   }
 }
 
-/** The lab's folder stays after a failure, and with MUSTER_VERBOSE. */
+/** Runs one benchmark. The lab's folder is kept after a failure, and with MUSTER_VERBOSE. */
 async function measure(stack: Stack, row: Row, note: Note): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-figures-'))
   const lab = new Lab(folder, 3)
@@ -50,7 +50,7 @@ async function measure(stack: Stack, row: Row, note: Note): Promise<void> {
   if (!process.env.MUSTER_VERBOSE) rmSync(folder, { recursive: true })
 }
 
-/** As it is installed. MUSTER_NODE_FLAGS are for Node, such as `--cpu-prof`; MUSTER_FLAGS for the daemon, such as `--trace`. */
+/** Muster as installed. MUSTER_NODE_FLAGS go to Node, such as `--cpu-prof`; MUSTER_FLAGS go to the daemon, such as `--trace`. */
 function withoutTrace(): Stack {
   const flags = (name: string): string[] => process.env[name]?.split(' ') ?? []
   const cli = [process.execPath, ...flags('MUSTER_NODE_FLAGS'), path.join(packageRoot(), 'dist/src/cli/main.js')]

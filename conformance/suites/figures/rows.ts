@@ -5,7 +5,7 @@ import { type Agent, activeCount, fencingToStart, workload } from './workload.ts
 
 export type Note = (figure: string, value: number) => void
 
-/** Each gets three idle nodes with a fence device. */
+/** A benchmark, which starts with three idle nodes and a fence device. */
 export type Row = (cluster: Cluster, note: Note) => Promise<void>
 
 const idleSeconds = Number(process.env.MUSTER_IDLE_SECONDS ?? 60)
@@ -38,11 +38,11 @@ export async function large(cluster: Cluster, note: Note): Promise<void> {
     const set = () => first.run(`${cluster.stack.tools}/crm_attribute`, ...words)
     await cluster.until('the change is acknowledged', async () => (await set()).ok)
   }
-  // Only the node that times out first logs a lost token, but all log the ring that follows.
+  // Only the node that times out first logs a lost token, but all nodes log the new ring.
   const rings = (): number => first.log(`${cluster.stack.daemons[0]}.log`).match(newRing)?.length ?? 0
   const ringsBefore = rings()
   await started(cluster, note, count, 'Light')
-  // The least of three, since monitors and the copy of the CIB that is written once a minute get in between.
+  // The minimum of three runs is reported, since monitors and the CIB copy that is written once a minute add noise.
   const changes: Usage[] = []
   // Nodes read the XML of a large CIB after they have acknowledged it.
   for (const value of ['first', 'second', 'third'])
@@ -68,7 +68,7 @@ const newRing = /A new membership|formed ring/g
 async function started(cluster: Cluster, note: Note, count: number, agent: Agent): Promise<void> {
   const began = performance.now()
   const { cpuSeconds } = await usedDuring(cluster.hosts, async () => {
-    // On a busy machine the answer may take too long, and the operator is told to try again.
+    // On a busy machine the request may time out, so it is retried.
     const replace = () => cluster.tryReplace(cluster.first, workload(count, agent))
     await cluster.until('the CIB is replaced', replace)
     await allActive(cluster, count)
@@ -90,7 +90,7 @@ function allActive(cluster: Cluster, count: number): Promise<void> {
   return cluster.until(`${count} resources are active`, () => activeCount(cluster.lab) === count, patienceSeconds)
 }
 
-/** Asks seldom, since the status of a large cluster costs its daemons CPU. */
+/** Waits until the cluster is idle. It polls rarely, since the status of a large cluster costs the daemons CPU time. */
 function settled(cluster: Cluster): Promise<void> {
   const powered = cluster.hosts.filter(host => host.powered)
   const isIdle = async (): Promise<boolean> => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Host } from '../../lab/hosts/host.ts'
 
-/** Of a host's daemons together, without the agents that they run. */
+/** The total resource usage of a host's daemons, excluding the agents that they run. */
 export interface Usage {
   readonly cpuSeconds: number
   readonly pssMib: number
@@ -29,7 +29,7 @@ export function usageOf(host: Host): Usage {
   return { ...total, sent: sent.reduce((a, b) => a + b, 0) }
 }
 
-/** The mean over the hosts of what `work` adds to each. Memory is that at the end. */
+/** Returns the mean usage per host during `work`. Memory is measured at the end. */
 export async function usedDuring(hosts: readonly Host[], work: () => Promise<unknown>): Promise<Usage> {
   const before = hosts.map(usageOf)
   await work()
@@ -45,7 +45,7 @@ export async function usedDuring(hosts: readonly Host[], work: () => Promise<unk
   }
 }
 
-/** A process may end while it is looked at. */
+/** Returns an empty string on error, since a process may exit while it is being read. */
 function readOrNothing(file: string): string {
   try {
     return readFileSync(file, 'utf8')

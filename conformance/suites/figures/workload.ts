@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Lab } from '../../lab/hosts/lab.ts'
 import { type Configuration, primitive } from '../services/cib.ts'
 
-/** `Timed` is Pacemaker's Dummy, and notes when each start is called. `Light` needs a twentieth of its CPU. */
+/** `Timed` wraps Pacemaker's Dummy and records the time of each start. `Light` needs a twentieth of its CPU time. */
 export type Agent = 'Timed' | 'Light'
 
 const programs: Readonly<Record<string, string>> = {
@@ -28,7 +28,7 @@ case $input in *action=reboot* | *action=off*) echo $EPOCHREALTIME >>/run/lab/fe
 `,
 }
 
-/** Before the hosts boot. */
+/** Must be called before the hosts boot. */
 export function installAgents(lab: Lab): void {
   for (const [file, text] of Object.entries(programs)) {
     lab.write(file, text)
@@ -36,7 +36,7 @@ export function installAgents(lab: Lab): void {
   }
 }
 
-/** A fence device, and so many independent resources with a monitor each minute. */
+/** Builds a configuration with a fence device and `count` independent resources, each monitored once a minute. */
 export function workload(count: number, agent: Agent): Configuration {
   const monitor = { name: 'monitor', interval: '60s', timeout: '60s' }
   return {
@@ -45,7 +45,7 @@ export function workload(count: number, agent: Agent): Configuration {
   }
 }
 
-/** How many of them are active, by their files on the hosts. Throws if one is active twice. */
+/** Counts the active resources by their state files on the hosts. Throws if one is active twice. */
 export function activeCount({ hosts }: Lab): number {
   const files = hosts.flatMap(host => (host.powered ? readdirSync(host.file('/run')) : []))
   const active = files.filter(name => name.startsWith('Dummy-'))

@@ -3,29 +3,29 @@ import type { Seen } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
 import { type Finding, on, type Played, votesOf } from '../live/played.ts'
 
-/** What is done next; a node that leaves does so in good order. */
+/** One step of a scenario. `leave` is a clean shutdown, and `whole` heals the network. */
 type Step =
   | { readonly boot: readonly number[] }
   | { readonly leave: number }
   | { readonly kill: number }
-  /** All nodes, also those that are not up. */
+  /** The partitions list all nodes, including those that are down. */
   | { readonly split: readonly (readonly number[])[] }
   | 'whole'
 
-/** What nodes show that should not be. */
+/** Detects an inconsistency in the quorum status of the nodes. */
 type Odd = (all: readonly Seen[]) => boolean
 
 const inOneView = (a: Seen, b: Seen) => a.members.join() === b.members.join()
 const pairs = (all: readonly Seen[]) => all.flatMap((a, i) => all.slice(i + 1).map(b => [a, b] as const))
 
-/** Members of one view, of which one acts and one does not; or two views that act. */
+/** Holds if members of one view disagree on whether it is quorate, or if two different views are quorate. */
 const actsApart: Odd = all =>
   pairs(all).some(([a, b]) => (inOneView(a, b) ? a.quorate !== b.quorate : a.quorate && b.quorate))
 
-/** Members of one view that do not count by one quorum. */
+/** Holds if members of one view require different numbers of votes for quorum. */
 const countsApart: Odd = all => pairs(all).some(([a, b]) => inOneView(a, b) && a.quorum !== b.quorum)
 
-/** Some of so many nodes boot, one step follows the other when rings stand still, and then all are looked at. */
+/** Runs the steps on `size` nodes with allow_downscale, waiting for stable rings after each, and then checks for the anomaly. */
 function history(
   token: number,
   { size, options = [] }: { readonly size: number; readonly options?: readonly string[] },
@@ -65,7 +65,7 @@ const one = (node: number): Step => ({ boot: [node] })
 const leavesAndComesBack = (node: number): readonly Step[] => [{ leave: node }, one(node)]
 const inTurn = (...nodes: readonly number[]): readonly Step[] => nodes.map(one)
 
-/** Histories with allow_downscale: who heard of somebody that it leaves counts otherwise than who did not. */
+/** Findings with allow_downscale: a node that saw another leave cleanly expects fewer votes than a node that did not. */
 export const downscaled: readonly Finding[] = [
   {
     name: 'allow_downscale, three of four nodes, one leaves and comes back: one view counts by two quorums',
@@ -143,7 +143,7 @@ export const downscaled: readonly Finding[] = [
       history(token, { size: 4 }, [{ boot: [1, 2] }, { leave: 1 }, one(3), one(1), { kill: 3 }], actsApart),
   },
   {
-    // The ids are such that rings are heard from the lowest up.
+    // The ids are chosen so that the messages of each ring are delivered from the lowest id upwards.
     name: 'allow_downscale, seven nodes, one of three leaves and comes back, five boot, three and four: both act, or one view disagrees',
     always: false,
     play: token =>

@@ -3,7 +3,7 @@ import { RealMember, type Seen } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
 import { on, type Played, votesOf } from '../live/played.ts'
 
-/** Three of five nodes, of which two never boot; six votes are to be expected, so that three are no majority. */
+/** Three of five nodes boot. With the configured six expected votes they would have no majority, but that setting is ignored. */
 export function unheard(token: number): Promise<Played> {
   const ring = new Ring([1, 2, 3, 4, 5], [], { token, quorum: ['expected_votes_tracking: 1', 'expected_votes: 6'] })
   return on(ring, [1, 2, 3], async () => {
@@ -32,7 +32,7 @@ async function withDevice<T>(token: number, quorum: readonly string[], play: (ri
   })
 }
 
-/** Node 2 is cut off, with its device, and 3 boots beside 1. */
+/** Node 2 is isolated with its device, and node 3 boots and joins node 1. */
 export function oddWithDevice(token: number): Promise<Played> {
   return withDevice(token, [], async ring => {
     ring.split([1, 3], [2])
@@ -53,7 +53,7 @@ export function unreachedDevice(token: number): Promise<Played> {
   })
 }
 
-/** Nodes that wait for all of four, with a device that has one vote and casts it on those of them that are asked to. */
+/** Runs four nodes with wait_for_all and a one-vote device. `early` boot first; `vote` makes the device vote on the given nodes. */
 function waiting(
   token: number,
   early: readonly number[],
@@ -75,7 +75,7 @@ function waiting(
   })
 }
 
-/** Node 2 was never there. */
+/** Node 2 never boots, but the device's vote ends wait_for_all on the other three. */
 export function deviceForAbsent(token: number): Promise<Played> {
   return waiting(token, [1, 3, 4], async (ring, vote) => {
     ring.split([1, 3, 4], [2])
@@ -87,7 +87,7 @@ export function deviceForAbsent(token: number): Promise<Played> {
   })
 }
 
-/** All have met; then 2 is away, and 1 starts again beside 3 and 4, which wait. */
+/** After all nodes have met, node 2 is isolated, and node 1 restarts and joins nodes 3 and 4. Only node 1 becomes quorate. */
 export function deviceForAway(token: number): Promise<Played> {
   return waiting(token, [1, 2, 3, 4], async (ring, vote) => {
     await ring.settled()
@@ -104,8 +104,8 @@ export function deviceForAway(token: number): Promise<Played> {
 }
 
 /**
- * Three nodes and a device that has registered and votes for nobody. All have met, so its vote is expected; then 3 is gone, and 1
- * starts again beside 2.
+ * Three nodes register a device that never votes. After all have met, its vote is expected. Then node 3 is killed, and node 1 restarts
+ * without the device and joins node 2.
  */
 export function deviceForgotten(token: number): Promise<Played> {
   const nodes = [1, 2, 3]
@@ -139,7 +139,7 @@ export function deviceForgotten(token: number): Promise<Played> {
   })
 }
 
-/** One of two nodes that wait for all boots with a device that votes; the device is lost, and the other node boots. */
+/** One of two nodes with wait_for_all boots with a voting device. The device is lost, and the other node boots. */
 export function deviceLost(token: number): Promise<Played> {
   const timeouts = ['  timeout: 1000', '  sync_timeout: 2000']
   const ring = new Ring([1, 2], [], {
@@ -166,7 +166,7 @@ export function deviceLost(token: number): Promise<Played> {
   })
 }
 
-/** Three of four nodes that wait for all, one after the other, each with a device; 1 soon has its vote no more, and 2 at the end. */
+/** Three of four nodes with wait_for_all boot in turn, each with a device. Node 1 loses the device's vote early, node 2 at the end. */
 export function deviceUnreachedTwice(token: number): Promise<Played> {
   const ring = new Ring([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
   return on(ring, [1], async () => {
@@ -207,7 +207,7 @@ export function deviceUnreachedTwice(token: number): Promise<Played> {
 
 const window = 2000
 
-/** One of four nodes dies: how far apart the windows of the others end, after which each counts only who is there. */
+/** Kills one of four nodes, and measures how far apart the last_man_standing windows of the others expire. */
 export function windowsEnd(token: number): Promise<Played> {
   const nodes = [1, 2, 3, 4]
   const quorum = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
@@ -226,7 +226,7 @@ export function windowsEnd(token: number): Promise<Played> {
   })
 }
 
-/** When a log tells of so many votes for the last time, in milliseconds of the day; NaN when it never does. */
+/** Returns when the log last reports this vote total, in milliseconds since midnight, or NaN if it never does. */
 function lastCount(log: string, votes: number): number {
   const told = [...log.matchAll(/ (\d+):(\d+):(\d+)\.(\d+) .*\[VOTEQ *\] total_votes=(\d+),/g)]
   const last = told.findLast(([, , , , , total]) => Number(total) === votes)
@@ -235,8 +235,8 @@ function lastCount(log: string, votes: number): number {
 }
 
 /**
- * Three nodes that wait for all, with last_man_standing and auto_tie_breaker: 3 dies, the window ends, 1 and 2 are parted, the
- * window ends again, and 3 starts beside 2. Both parts act then.
+ * Three nodes use wait_for_all, last_man_standing and auto_tie_breaker. Node 3 dies, the window expires, nodes 1 and 2 are partitioned,
+ * the window expires again, and node 3 restarts and joins node 2. Both partitions are then quorate.
  */
 export function lastTwice(token: number): Promise<Played> {
   const nodes = [1, 2, 3]
@@ -260,7 +260,7 @@ export function lastTwice(token: number): Promise<Played> {
   })
 }
 
-/** All nodes but the late ones boot, then one split after the other; the late ones boot with the first. */
+/** Boots all nodes but the `late` ones, and applies the partitions in order. The late nodes boot with the first partition. */
 export function splits(
   token: number,
   quorum: readonly string[],
@@ -292,7 +292,7 @@ export function splits(
   })
 }
 
-/** One of three nodes that wait for all is to go on alone: with one vote expected it acts, and is asked to wait no more. */
+/** A lone node of three with wait_for_all becomes quorate with one expected vote. Cancelling wait_for_all then undoes that. */
 export function takenBack(token: number): Promise<Played> {
   const ring = new Ring([1, 2, 3], [], { token, quorum: ['wait_for_all: 1'] })
   return on(ring, [1], async () => {

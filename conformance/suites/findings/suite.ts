@@ -22,12 +22,12 @@ import {
 } from './quorum.ts'
 import { windowInNewView } from './window.ts'
 
-/** How often each is played, and the token timeouts in milliseconds: `MUSTER_ROUNDS=5 MUSTER_TOKENS=300,500,1000`; `MUSTER_FINDINGS`: which. */
+/** MUSTER_FINDINGS selects findings by a pattern, MUSTER_ROUNDS repeats each, and MUSTER_TOKENS lists token timeouts in milliseconds. */
 const chosen = process.env.MUSTER_FINDINGS ?? (process.env.MUSTER_NIGHTLY ? '' : undefined)
 const rounds = Number(process.env.MUSTER_ROUNDS ?? 1)
 const tokens = (process.env.MUSTER_TOKENS ?? '300').split(',').map(Number)
 
-/** What runs on every change, by the start of its name: one finding of each kind. They depend on corosync, not on Muster's code. */
+/** The name prefixes of the findings that run by default, one of each kind. They depend on corosync, not on Muster's code. */
 const telling = [
   'a message let go of',
   'auto_tie_breaker, four nodes, two splits',
@@ -53,7 +53,7 @@ const all: readonly Finding[] = [
   },
   {
     name: 'four nodes whose links flap: joins that are answered for ever, and no ring',
-    // The cuts have to come within one timeout of each other, however busy the machine is.
+    // The partitions must occur within one timeout of each other, which a busy machine may prevent.
     always: false,
     play: token => joinStorm(token),
   },
@@ -232,7 +232,7 @@ const all: readonly Finding[] = [
   },
 ]
 
-/** What was found with Muster, played on rings of real corosync alone. */
+/** Reproduces the findings of Muster's model checker on rings that consist only of real corosync. */
 export async function findings(): Promise<SuiteResult> {
   const missing = missingHere('tcpdump')
   if (missing !== undefined) return skipped('findings', missing)
@@ -255,8 +255,9 @@ export async function findings(): Promise<SuiteResult> {
 }
 
 /**
- * Node 3 misses a message of node 1 that node 2 has; the token that counted it ends at node 2, to which node 1 sends it again
- * (`twice`), or not. Then node 1 is cut off. Does 3 get it from 2, as one that came along from the same ring must?
+ * Node 3 misses a message from node 1 that node 2 has. The token that counts it is dropped after node 2, and node 1 retransmits that
+ * token to node 2 if `twice` is set. Then node 1 is isolated. Virtual synchrony requires that node 3 recovers the message from node 2,
+ * since both come from the same ring.
  */
 function letGo(token: number, twice: boolean, expected: { readonly 2: boolean; readonly 3: boolean }): Promise<Played> {
   const ring = new Ring([1, 2, 3], [], { token })
@@ -287,9 +288,9 @@ function letGo(token: number, twice: boolean, expected: { readonly 2: boolean; r
 }
 
 /**
- * Four nodes alone; for less than the consensus timeout 1 and 3 do not hear each other, nor 2 and 4, and all others do; then
- * nobody hears anybody until each has given up the one it never heard; and then the network is whole. Is there a ring after
- * ten times the timeouts?
+ * Four nodes start isolated. For less than the consensus timeout, all links work except 1-3 and 2-4. Then all links fail until each node
+ * has declared failed the peer that it never reached, and then the network heals. The finding is reproduced if no ring has formed after
+ * ten times the timeouts.
  */
 function joinStorm(token: number): Promise<Played> {
   const nodes = [1, 2, 3, 4]
@@ -299,7 +300,7 @@ function joinStorm(token: number): Promise<Played> {
     await ring.settled()
     ring.split(...nodes.map(node => [node]))
     await ring.parted()
-    // Node 1 knows of all four, and in a moment has heard that two of them do as well; then it gives up the third.
+    // Node 1 learns of all four nodes, and soon after that two peers know them too. Then it declares the third peer failed.
     const known = await ring.network.watch(1, `${joins} and udp[25] = 4`, 5000)
     const gaveUp = await ring.network.watch(1, `${joins} and udp[29] = 1`, 8000)
     ring.network.part([
@@ -322,7 +323,7 @@ function joinStorm(token: number): Promise<Played> {
     }
   })
 }
-/** What nodes say of themselves while there is no ring, in words of tcpdump. */
+/** A tcpdump filter for join messages. */
 const joins = 'udp and dst port 5405 and udp[11] = 3'
 
 /** The sequence number that the token of an idle ring carries. */
@@ -335,7 +336,7 @@ function tokenSeq(ring: Ring): number {
   throw new Error('no token came by')
 }
 
-/** Tokens that carry this number, in words of iptables: 21 bytes behind the head of the IP packet, the lowest byte first. */
+/** An iptables match for tokens with this sequence number, which is little endian and 21 bytes after the IP header. */
 function tokenOf(seq: number): string[] {
   const bytes = Buffer.alloc(4)
   bytes.writeUInt32LE(seq)

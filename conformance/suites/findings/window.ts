@@ -2,17 +2,17 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Ring } from '../../lab/ring.ts'
 import { on, type Played } from '../live/played.ts'
 
-/** In one play. It showed in 3 of 130 with a token of 300 ms, and in none of 93 with longer ones. */
+/** The attempts per run. The race occurred in 3 of 130 attempts with a token timeout of 300 ms, and in none of 93 with longer ones. */
 const tries = Number(process.env.MUSTER_TRIES ?? 10)
 
 /**
- * Three nodes, from which first 1 is parted, and then 2 as well just when its window ends: between the new view and the first
- * words in it node 2 still acts, counts who is there, and goes on alone, beside 1 and 3. Between both there are less than 4 ms,
- * and how long a ring takes to form differs by more: each try cuts as long before the window's end as rings took in the last ones.
+ * Of three nodes, node 1 is isolated first, and then node 2 just as its last_man_standing window expires. Between the new view and its
+ * first messages, node 2 is still quorate, lowers its expected votes, and so keeps quorum alone while nodes 1 and 3 have it too. That
+ * interval is under 4 ms and ring formation varies by more, so each attempt times the partition by a moving average of earlier ones.
  */
 export function windowInNewView(token: number): Promise<Played> {
   const nodes = [1, 2, 3]
-  // Longer than a ring takes to form, since the second is to form as it ends.
+  // The window is longer than ring formation, since the second ring has to form just as it expires.
   const window = 1000 + 3 * token
   const quorum = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
   const ring = new Ring(nodes, [], { token, quorum, debug: true })
@@ -45,7 +45,7 @@ export function windowInNewView(token: number): Promise<Played> {
   })
 }
 
-/** When a node formed its last ring, and of how many. */
+/** Returns the time and size of the last ring in a node's log. */
 function formed(ring: Ring, node: number): { readonly at: number; readonly members: number } | undefined {
   const told = [
     ...ring
@@ -58,7 +58,7 @@ function formed(ring: Ring, node: number): { readonly at: number; readonly membe
   return { at: ((hours * 60 + minutes) * 60 + seconds) * 1000 + ms, members }
 }
 
-/** When it forms the next one. */
+/** Waits for the node's next ring, and returns when it formed. */
 async function next(ring: Ring, node: number, before: number | undefined): Promise<number> {
   const until = Date.now() + 25_000
   for (;;) {
@@ -69,7 +69,7 @@ async function next(ring: Ring, node: number, before: number | undefined): Promi
   }
 }
 
-/** As logs tell the time: milliseconds of the day. */
+/** Returns the current time as log timestamps give it, in milliseconds since midnight. */
 function now(): number {
   const date = new Date()
   return ((date.getHours() * 60 + date.getMinutes()) * 60 + date.getSeconds()) * 1000 + date.getMilliseconds()

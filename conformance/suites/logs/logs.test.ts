@@ -50,7 +50,7 @@ const textFor = (all: readonly Said[], host?: string) =>
 const putAll = (name: string, of: (all: readonly Said[]) => readonly Said[] = all => all) =>
   ([1, 2, 3] as const).map(node => put(`${name}-${node}.log`, textFor(of(wholeRun[node]))))
 
-/** What the command prints, and how it exits. What happened, which stands before that, has tests of its own. */
+/** Returns the output and exit code of the command, without the leading diagnosis, which has its own tests. */
 async function conform(files: readonly string[], options: ConformOptions = {}) {
   const { exit, text } = await printed(() => run(files, options), folder)
   return { exit, text: text.replace(/^(?:Diagnosis|What happened)[\s\S]*?\n\n/, '') }
@@ -61,7 +61,7 @@ const wrong = formed(1, { seq: 9, from: trio, before: [1] }).map(said => said.re
 const note = '  not checked: whether quorum matches the votes: pass --config\n'
 
 describe('muster conform on logs', () => {
-  test('judges the logs of a cluster together, gzipped or not, and knows whose they are', async () => {
+  test('checks the logs of a cluster together, gzipped or not, and identifies their nodes', async () => {
     const [one = '', two = '', three = ''] = putAll('good')
     const packed = put('good-2.log.gz', gzipSync(textFor(wholeRun[2])))
     const lines = Object.values(wholeRun).flat().length
@@ -73,7 +73,7 @@ describe('muster conform on logs', () => {
     const config = put('corosync.conf', conf())
     expect((await conform([one, two, three], { config })).text).not.toContain('not checked')
   })
-  test('names file, line and column, the law, what was expected, and what led there', async () => {
+  test('reports the location, the property, the expectation and the preceding events', async () => {
     const file = put('wrong.log', textFor([...alone(1), joins, ...wrong]))
     const other = put('other.log', textFor([...alone(2), joins, ...formed(2, { seq: 9, from: trio, before: [2] })]))
     const { exit, text } = await conform([file, other])
@@ -118,18 +118,18 @@ describe('muster conform on logs', () => {
     expect(expected.length).toBe(5)
     expect(lines.slice(0, 5)).toEqual(expected)
   })
-  test('judges a log of which it cannot tell whose it is, says so, and takes FILE=ID', async () => {
-    // From the middle on, and never alone: node 3 left and came back, so node 1 or 2 wrote it.
+  test('checks a log whose node is ambiguous, reports the ambiguity, and accepts FILE=ID', async () => {
+    // The log starts midway and has no singleton ring. Node 3 left and rejoined, so node 1 or 2 wrote it.
     const some = coarse(wholeRun[2]).slice(coarse(alone(2)).length + 5)
     const file = put('some.log', textFor(some))
     expect(await conform([file])).toMatchObject({
       exit: 0,
       text: expect.stringContaining('properties that depend on the log being from node 1: host may be 1 or 2'),
     })
-    // Two nodes that were always together.
+    // These two nodes were always on the same ring.
     const twin = put('twin.log', textFor(some, 'twin'))
     expect((await conform([file, twin])).text).toContain('of 2 nodes (1, 2)')
-    // One that contradicts itself: it left, and had itself leave.
+    // This log contradicts itself: it reports every possible author as failed.
     const none = put(
       'none.log',
       textFor(['QUORUM Members[2]: 1 2', 'TOTEM Failed to receive the leave message. failed: 1 2']),
@@ -157,7 +157,7 @@ describe('muster conform on logs', () => {
     expect((await conform([`${first}=3`, `${second}=3`])).exit).toBe(0)
     expect((await conform([`${second}=3`, `${first}=3`])).text).toContain('property ringSeqRises')
   })
-  test('keeps logs, traces and captures apart, and --config to logs', async () => {
+  test('refuses to mix logs with traces, and accepts --config only for logs', async () => {
     const [log = ''] = putAll('apart')
     const trace = put('run.jsonl', '{"kind":"header"}\n')
     expect(await conform([log, trace])).toMatchObject({
@@ -182,13 +182,13 @@ describe('a log', () => {
     ['A new membership (1.fffffffffffffffff) was formed. Members', 'expected "A new membership'],
     ['A new membership (4294967296.1) was formed. Members', 'expected "A new membership'],
     ['previous ringid (1.x)', 'expected "previous ringid (<ring>)"'],
-  ])('that is damaged is not judged, and says where: %s', async (said, expected) => {
+  ])('that is damaged gets no verdict, with the location: %s', async (said, expected) => {
     const judgement = await judge(linesOf([...alone(1), `TOTEM ${said}`]))
     expect(judgement.judgement === 'undetermined' && judgement.reasons[0]).toContain(expected)
     expect(judgement).toMatchObject({ reasons: [expect.stringMatching(/^x\/n1:\d+:56: /)] })
   })
   test.each(['Sync members[2]: 1', 'Members[1]: 1 2', 'Members[2]: 1 1', 'Members[999999999]: 1'])(
-    'whose lists do not have what they announce is damaged: %s',
+    'with a list that does not match its count is damaged: %s',
     async said => {
       expect((await judge(linesOf([`QUORUM ${said}`]))).judgement).toBe('undetermined')
     },
@@ -209,14 +209,14 @@ describe('a log', () => {
     const without = await judge(linesOf(all.filter(said => !first.test(said))))
     expect([without.judgement, without.notes[0]]).toEqual(['accepted', 'gaps in the log: 1'])
   })
-  test('whose lines corosync cut off is not held to their lists', async () => {
+  test('whose lines corosync truncated is accepted despite their incomplete lists', async () => {
     const members = Array.from({ length: 90 }, (_, i) => 1_000_000 + i)
     const from = Object.fromEntries([1, ...members].map(id => [id, `${id}.5`]))
     const all = [...alone(1), joins, ...formed(1, { seq: 9, from, before: [1] })]
     const cut = linesOf(all).map(line => (line.includes('A new') ? line.slice(0, 511) : line))
     expect((await judge(cut)).judgement).toBe('accepted')
   })
-  test('that says that lines are missing, or has zeros where they were, is judged without them', async () => {
+  test('that marks missing lines by a notice or by NUL bytes is checked without them', async () => {
     const all = linesOf(wholeRun[1])
     const without = all
       .slice(0, 20)
@@ -226,11 +226,11 @@ describe('a log', () => {
     expect((await judge([...all.slice(0, 20), `\0\0\0${all[50]}`, ...all.slice(51)])).judgement).toBe('accepted')
     expect((await judge([...all.slice(0, 20), ...all.slice(51)])).judgement).toBe('rejected')
   })
-  test('of two machines is taken for neither', async () => {
+  test('with lines of two hosts gets no verdict', async () => {
     const judgement = await judge([lineOf('MAIN x', 0, 'a'), lineOf('MAIN x', 1, 'b')])
     expect(judgement).toMatchObject({ reasons: ['x/n1:2:1: a line from b in the log of a: use one file per host'] })
   })
-  test('that ends within a line is judged up to there', async () => {
+  test('that ends within a line is checked up to that line', async () => {
     const text: LogText = {
       file: 'x',
       async *pieces() {
@@ -240,7 +240,7 @@ describe('a log', () => {
     const judgement = await judgeLogs([{ node: 1, texts: [text] }], laws)
     expect([judgement.judgement, judgement.notes[0]]).toEqual(['accepted', 'unterminated last lines: 1'])
   })
-  test('that cannot be unpacked says so', async () => {
+  test('that cannot be decompressed is reported', async () => {
     const packed = gzipSync(textFor(wholeRun[1]))
     const { exit, text } = await conform([put('cut.log.gz', packed.subarray(0, packed.length - 20))])
     expect([exit, text]).toEqual([
@@ -248,10 +248,10 @@ describe('a log', () => {
       expect.stringMatching(/^undetermined: cut\.log\.gz:\d+:1: unexpected end of file/),
     ])
   })
-  test('of which every line is about something else tells nothing', async () => {
+  test('without relevant lines gets no verdict', async () => {
     expect((await judge(['MAIN', lineOf('MAIN x')])).judgement).toBe('undetermined')
   })
-  test('of any bytes is judged, or is a diagnostic', async () => {
+  test('of arbitrary bytes never crashes the checker', async () => {
     const real = [...linesOf(wholeRun[1]), ...[...asSyslog(new Map([[1, linesOf(wholeRun[2])]])).values()].flat()]
     const line = fc.oneof(
       { weight: 6, arbitrary: fc.constantFrom(...real) },
@@ -273,7 +273,7 @@ describe('a log', () => {
       { numRuns: 300 },
     )
   })
-  test('takes no more room however long it is', async () => {
+  test('is checked in bounded memory', async () => {
     const ring = (i: number) => [
       joins,
       ...formed(1, { seq: 9 + 4 * i, from: { 1: `1.${(5 + 4 * i).toString(16)}` }, before: [1] }),
@@ -311,11 +311,11 @@ describe('the suite of logs', () => {
     ...{ name, plain: true, conf: readCorosyncConf(conf(), 'corosync.conf').conf },
     logs: new Map(([1, 2, 3] as const).map(node => [node, linesOf(bootAgain(node))])),
   })
-  test('mutants of a made-up run are rejected where they show', async () => {
+  test('mutants of a synthetic run are rejected at the expected line', async () => {
     const trials = await tried([made('run')], laws, 72)
     expect(trials.filter(({ line }) => line !== undefined)).toEqual([])
   })
-  test('each mutation changes something, and nothing before the lines that show it', () => {
+  test('each mutation changes one log, no later than the lines that reveal it', () => {
     const { logs } = made('run')
     for (const [kind, { make }] of Object.entries(mutations)) {
       const coarsely = kind === 'members that others do not have'

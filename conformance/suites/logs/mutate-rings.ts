@@ -2,15 +2,15 @@ import type { NodeId } from '../../../src/core/machine.ts'
 import type { Random } from '../../../src/core/random.ts'
 import { changed, listIn, type Mutated, type Recorded, type Told, toldOf } from './recorded.ts'
 
-/** A line of one node's about one ring: the ring, or what the commit token of it says of a member. */
+/** A `previous ringid` line of a commit token. `ring` identifies the new ring and the member that the line describes. */
 interface OfRing {
   readonly ring: string
   readonly told: Told
 }
 
 /**
- * One node is shown another previous ring of a member than the others: whoever is heard second shows it, or, before
- * that, whom the node itself says to come along.
+ * Makes one node log a different previous ring for a member than the other nodes do. The second of the conflicting lines reveals the
+ * fault, unless the node's own `Sync members` line does so earlier.
  */
 export function commitOfTwoMinds(recorded: Recorded, random: Random): Mutated | undefined {
   const all = entries(recorded)
@@ -30,7 +30,7 @@ export function commitOfTwoMinds(recorded: Recorded, random: Random): Mutated | 
   }
 }
 
-/** Which member of which ring a line of the commit token is about. */
+/** Finds the `previous ringid` lines, each with its ring and member. */
 function entries(recorded: Recorded): OfRing[] {
   const result: OfRing[] = []
   let at: { node: NodeId; seq: string; rep: string; member: string } | undefined
@@ -45,7 +45,7 @@ function entries(recorded: Recorded): OfRing[] {
   return result
 }
 
-/** One node leaves somebody out of a ring everywhere, whom the others have on it. */
+/** Makes one node consistently omit a member from a ring on which the other nodes have it. */
 export function otherMembers(recorded: Recorded, random: Random): Mutated | undefined {
   const lines = toldOf(recorded, /^Sync (members|joined)|^A new membership \(/)
   const rings = lines.flatMap((told, i): { members: Told; joined: Told; formed: Told }[] => {
@@ -62,7 +62,7 @@ export function otherMembers(recorded: Recorded, random: Random): Mutated | unde
     )
     return same.length > 1 && out.length > 0 ? [{ ...ring, same, out }] : []
   })
-  // With the commit token in the log it would show by itself.
+  // If the log has the commit token, the node's own log would already reveal the fault.
   if (able.length === 0 || toldOf(recorded, /^position \[/).length > 0) return undefined
   const { members, joined, formed, same, out } = random.pick(able)
   const id = random.pick(out)

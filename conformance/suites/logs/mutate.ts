@@ -3,13 +3,13 @@ import { readRing, ringName } from '../../../src/runtime/ring/ring-name.ts'
 import { commitOfTwoMinds, otherMembers } from './mutate-rings.ts'
 import { changed, listIn, type Mutated, type Mutation, type Recorded, type Told, toldOf } from './recorded.ts'
 
-/** What is made wrong, and whether a log without `debug` shows it as well. */
+/** A mutation; `coarse` is set if its fault is also detectable in a log without `debug`. */
 export interface Kind {
   readonly make: Mutation
   readonly coarse: boolean
 }
 
-/** By name. Each leaves all else as it was, so that one law alone can tell. */
+/** The mutations by name. Each injects one fault and changes nothing else, so that a single property has to detect it. */
 export const mutations: Readonly<Record<string, Kind>> = {
   'ring sequence lowered': { make: lowerRing, coarse: true },
   'representative exchanged': { make: otherRep, coarse: true },
@@ -37,7 +37,7 @@ export function pickOne<T>(random: Random, items: readonly T[]): T | undefined {
   return items.length === 0 ? undefined : random.pick(items)
 }
 
-/** Another message in the place of this one, which shows it. */
+/** Replaces the message of one line, which itself reveals the fault. */
 function instead(recorded: Recorded, one: Told, said: string): Mutated {
   return { logs: changed(recorded, [[one, said]]), shown: [{ node: one.node, line: one.line + 1 }] }
 }
@@ -88,7 +88,7 @@ function memberLeftOut(recorded: Recorded, random: Random): Mutated | undefined 
   const id = random.pick(listIn(one.said).filter(member => member !== one.node))
   const made = instead(recorded, one, without(one.said, id))
   if (toldOf(recorded, /^position \[/).length > 0) return made
-  // Without the commit token only what differs tells: who joined, or the membership that is formed.
+  // Without the commit token, only a later line can reveal the fault: the list of joined nodes, or the new membership.
   const [joined, formed] = [nextOf(toldOf(recorded, /^Sync joined/), one), nextOf(toldOf(recorded, formedLine), one)]
   const shown = [joined, formed].flatMap(told => (told ? [{ node: told.node, line: told.line + 1 }] : []))
   return { ...made, shown }

@@ -8,27 +8,27 @@ import { nodesOf } from '../../checker/logs/vocabulary.ts'
 /** The logs of one run, line by line. */
 export interface Recorded {
   readonly logs: ReadonlyMap<NodeId, readonly string[]>
-  /** Verdicts follow from the votes alone. */
+  /** Quorum follows from the votes alone, since no special quorum option is set. */
   readonly plain: boolean
 }
 
-/** A line of corosync's in it; `line` from 0. */
+/** A parsed corosync line; `line` counts from 0. */
 export interface Told extends LogLine {
   readonly node: NodeId
   readonly line: number
 }
 
-/** Logs in which one thing is wrong. */
+/** Logs with one injected fault. */
 export interface Mutated {
   readonly logs: ReadonlyMap<NodeId, readonly string[]>
-  /** The lines that show it, from 1: a judge has to stop at the first of them that it hears. */
+  /** The lines that reveal the fault, counted from 1. The checker must reject at one of them. */
   readonly shown: readonly { readonly node: NodeId; readonly line: number }[]
 }
 
-/** Makes one such mistake at a place that `random` picks; `undefined` where the logs have none that fits. */
+/** Injects one fault at a random position. Returns `undefined` if the mutation applies nowhere in the logs. */
 export type Mutation = (recorded: Recorded, random: Random) => Mutated | undefined
 
-/** The lines of all nodes whose message begins so, in the order of each log. */
+/** Returns the lines of all nodes whose message matches the pattern, in the order of each log. */
 export function toldOf({ logs }: Pick<Recorded, 'logs'>, pattern: RegExp): Told[] {
   return [...logs].flatMap(([node, lines]) =>
     lines.flatMap((text, line) => {
@@ -38,7 +38,7 @@ export function toldOf({ logs }: Pick<Recorded, 'logs'>, pattern: RegExp): Told[
   )
 }
 
-/** The same logs with other messages in the place of some, each in a line of its own; null takes a line out. */
+/** Returns the logs with the messages of some lines replaced; `null` deletes a line. */
 export function changed(
   { logs }: Recorded,
   messages: readonly (readonly [Told, string | null])[],
@@ -56,12 +56,12 @@ export function changed(
   )
 }
 
-/** What a log without `debug` would have. */
+/** Removes the lines that corosync logs only with `debug`. */
 export function withoutDebug(logs: ReadonlyMap<NodeId, readonly string[]>): ReadonlyMap<NodeId, readonly string[]> {
   return new Map([...logs].map(([node, lines]) => [node, lines.filter(line => !/ corosync (debug|trace) /.test(line))]))
 }
 
-/** The same as it goes through syslog, to the second. */
+/** Converts the logs to syslog format, with timestamps in whole seconds. */
 export function asSyslog(logs: ReadonlyMap<NodeId, readonly string[]>): ReadonlyMap<NodeId, readonly string[]> {
   const say = (line: string) =>
     line.replace(/^(\w+ +\d+ [\d:]+)\.\d+ \[(\d+)\] (\S+) corosync \w+ +/, '$1 $3 corosync[$2]:   ')
@@ -72,7 +72,7 @@ export function asNodeLogs(name: string, logs: ReadonlyMap<NodeId, readonly stri
   return [...logs].map(([node, lines]) => ({ node, texts: [textOf(`${name}/n${node}`, lines)] }))
 }
 
-/** As a file would come: in pieces, whose ends are not those of lines. */
+/** Streams the lines as a file would be read, in chunks that do not end at line boundaries. */
 export function textOf(file: string, lines: readonly string[], size = 65_536): LogText {
   return {
     file,

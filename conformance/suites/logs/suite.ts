@@ -13,10 +13,10 @@ import { asNodeLogs, asSyslog, changed, type Mutated, type Recorded, textOf, tol
 
 const mutants = 216
 const seed = 1
-/** Runs that one mutation is tried on until one has a place for it. */
+/** The maximum number of runs that are drawn to find one to which a mutation applies. */
 const tries = 60
 
-/** Of each of these kinds of lines so many are taken out. */
+/** The number of deletions that are tried for each of the following kinds of line. */
 const outOfEach = 8
 const lineKinds = [
   'Storing new sequence id',
@@ -43,9 +43,9 @@ export interface Run extends Recorded {
 }
 
 /**
- * The logs of every run of real corosync below the corpus keep the laws of logs: as they are, without their lines of
- * `debug`, as syslog has them, and each node's by itself; and those in which one thing was made wrong do not: each is
- * rejected at the line that shows it.
+ * Tests the log checker. The logs of every real corosync run in the corpus must satisfy the log properties: unchanged, without debug
+ * lines, in syslog format, from the middle on, and node by node. Each mutant with one injected fault must be rejected at a line that
+ * reveals the fault.
  */
 export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'logs'
@@ -62,7 +62,7 @@ export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
     for (const [form, of] of formsOf(run)) {
       const judgement = await judgeLogs(asNodeLogs(run.name, of), laws, form === 'whole' ? run.conf : undefined)
       if (form === 'whole') judged += judgement.judged
-      // In half a second a node may have nothing to say without its details.
+      // A reduced log of a short run may have no relevant line.
       const good = judgement.judgement === 'accepted' || (judgement.judgement === 'undetermined' && form !== 'whole')
       forms.push({ kind: form, name: `${run.name}, ${form}`, line: good ? undefined : sayJudgement(judgement) })
     }
@@ -89,7 +89,7 @@ export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
 export interface Trial {
   readonly kind: string
   readonly name: string
-  /** What went wrong; absent when it was judged as it has to be. */
+  /** The failure message, or `undefined` if the verdict was the expected one. */
   readonly line: string | undefined
 }
 
@@ -125,7 +125,7 @@ function isPlain({ quorum }: CorosyncConf): boolean {
   return !twoNode && !waitForAll && !autoTieBreaker && !shifts
 }
 
-/** Judges mutants of these runs, as many of each kind; the same runs, the same mutants. */
+/** Generates mutants deterministically, using each mutation in turn, and checks where they are rejected. */
 export async function tried(runs: readonly Run[], laws: AnyMachine, count = mutants): Promise<Trial[]> {
   const kinds = Object.keys(mutations)
   const trials: Trial[] = []
@@ -151,7 +151,7 @@ async function tryOne(runs: readonly Run[], laws: AnyMachine, kind: string, i: n
   return { kind, name: `mutant ${i}, ${kind}`, line: `no run has a place for it, of ${tries} tried` }
 }
 
-/** Lines of every kind, each taken out by itself: how often that is noticed at all. No law asks for a line that may be missing. */
+/** Measures how often the deletion of one line of each kind is detected. No property requires a line that may be missing. */
 async function unnoticed(runs: readonly Run[], laws: AnyMachine): Promise<string[]> {
   const result: string[] = []
   for (const [i, begins] of lineKinds.entries()) {

@@ -1,29 +1,29 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 
-/** What a machine over a membership is told, and what it says. Ids of what one node says rise. */
+/** An event at the interface between membership and application. The ids of one node's messages increase. */
 export type Event =
   | { readonly kind: 'view'; readonly ring: string; readonly members: readonly NodeId[] }
   | { readonly kind: 'said'; readonly id: number }
   | { readonly kind: 'heard'; readonly from: NodeId; readonly id: number }
   | { readonly kind: 'died' }
 
-/** By node, in its order. */
+/** The events of each node, in local order. */
 export type History = ReadonlyMap<NodeId, readonly Event[]>
 
-/** One node's time in one ring. */
+/** The period that one node spends in one ring. */
 interface Stay {
   readonly node: NodeId
   readonly ring: string
   readonly members: readonly NodeId[]
   readonly heard: string[]
-  /** The ring it went on to; absent while it is there, `died` when it went down. */
+  /** The node's next ring; absent while it is still in this one, and `died` if it crashed. */
   next?: string
 }
 
 /**
- * Why the abstract membership of a world of views has no such history; `undefined` when it has. This is the definition
- * in src/docs/reference/language.md, "Views", restated declaratively: there is an order of each ring, and each
- * group of members has a part of it from the beginning, and from there what its own members said.
+ * Returns why the abstract membership of a world of views does not permit this history, or `undefined` if it does. This restates "Views"
+ * in src/docs/reference/language.md declaratively: each ring has one total order, and each group of members that move on together
+ * delivers a prefix of it, followed only by the messages of the group's own members.
  */
 export function refused(history: History): string | undefined {
   const stays: Stay[] = []
@@ -58,7 +58,7 @@ function staysOf(node: NodeId, events: readonly Event[]): Stay[] | string {
   return stays
 }
 
-/** One set of members, one order, and what each group has of it. */
+/** Checks that a ring has one set of members, and a total order that fits the deliveries of each. */
 function ringRefused(ring: string, stays: readonly Stay[]): string | undefined {
   const [first] = stays
   if (stays.some(one => one.members.join() !== first?.members.join())) return `ring ${ring} has two sets of members`
@@ -70,7 +70,7 @@ function ringRefused(ring: string, stays: readonly Stay[]): string | undefined {
   return `ring ${ring} has no order: ${stays.map(one => `${one.node} hears ${one.heard.join(', ')} to ${one.next}`).join('; ')}`
 }
 
-/** What one member says is heard in the order in which it said it. */
+/** Whether the order keeps each sender's messages in the order in which they were sent. */
 function keeps(order: readonly string[]): boolean {
   const last = new Map<string, number>()
   for (const word of order) {
@@ -81,7 +81,7 @@ function keeps(order: readonly string[]): boolean {
   return true
 }
 
-/** Whether a node heard what it may of an order. */
+/** Whether the total order permits a node's deliveries. */
 function fits({ heard, next }: Stay, stays: readonly Stay[], order: readonly string[]): boolean {
   const moved = next !== undefined && next !== 'died'
   const group = stays.filter(one => one.next === next).map(one => one.node)
@@ -90,20 +90,19 @@ function fits({ heard, next }: Stay, stays: readonly Stay[], order: readonly str
     if (heard.slice(0, hole).join() !== order.slice(0, hole).join()) return false
     const after = heard.slice(hole)
     const own = rest.filter(one => group.some(node => one.startsWith(`${node} `)))
-    // Who is still there, or died, may be in the middle of it.
+    // A node that is still in the ring, or crashed, may have delivered only some of the rest.
     if (moved ? after.join() === own.join() : isPart(after, rest)) return true
   }
   return false
 }
 
-/** Whether all of `part` comes in `whole`, in its order. */
 function isPart(part: readonly string[], whole: readonly string[]): boolean {
   let at = 0
   for (const one of whole) if (one === part[at]) at++
   return at === part.length
 }
 
-/** What is heard was said, once, by a member, and in its order; nothing said in one life is passed over. */
+/** Checks that each delivered message was sent by a member, is delivered once and in order, and skips none of the same incarnation. */
 function wordsRefused(history: History, stays: readonly Stay[]): string | undefined {
   const where = new Map<string, string>()
   for (const { heard, ring } of stays)

@@ -9,8 +9,8 @@ import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import type { Event, History } from './accept.ts'
 
 /**
- * Models of Totem with a caller on top, in which a monitor writes down what passes between the two: each view brings a
- * word to all, as votequorum's does.
+ * Models of Totem with an application on top, and a monitor that records the events between the two. Like votequorum, the application
+ * multicasts one message in each view.
  */
 export const boundary = `
 use types: Ring, Multicast, Deliver, Regular, SyncDone
@@ -81,7 +81,7 @@ model BoundaryFaults of BoundaryCalm {
 }
 `
 
-/** Every history that some state of a model has, and how many states there are; `undefined` beyond so many states. */
+/** Returns the histories of all reachable states and the number of states, or `undefined` if there are more than `most` states. */
 export function allHistories(
   model: TModel,
   program: TProgram,
@@ -106,7 +106,7 @@ export function allHistories(
   return { histories: [...seen].map(id => historyOf(space, id)), states: store.count }
 }
 
-/** The histories at the ends of walks at random. */
+/** Returns the histories at the ends of random walks. */
 export function someHistories(
   model: TModel,
   program: TProgram,
@@ -121,7 +121,7 @@ export function someHistories(
     space.begin()
     const state = space.next.slice()
     for (let step = 0; step < depth; step++) {
-      // Faults are rarer than what the protocol does by itself, or no ring would ever form.
+      // Faults must be rarer than protocol steps, or no ring would ever form.
       let weight = 0
       const next = new Int32Array(parts.width)
       space.expand(state, kind => {
@@ -138,7 +138,7 @@ export function someHistories(
   return found
 }
 
-/** No fault in the first steps, so that there is a ring to fall apart; and timers fire where nothing else happens. */
+/** Faults are excluded from the first steps so that a ring can form. Timers are much less likely than deliveries. */
 function weightOf(kind: number, step: number): number {
   const name = actionKinds[kind]
   if (name === 'deliver') return 200

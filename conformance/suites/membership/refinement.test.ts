@@ -9,8 +9,8 @@ import { type Event, type History, refused } from './accept.ts'
 import { allHistories, boundary, someHistories } from './histories.ts'
 
 /**
- * Worlds of views stand for Totem where only membership matters. Two steps hold them to it: every history that the models
- * of Totem have at that boundary is one of the abstract membership, and the explorer makes all of these.
+ * Worlds of views replace Totem where only membership matters. Two tests justify that: the abstract membership permits every history of
+ * the Totem models, and the explorer generates every history that the abstract membership permits.
  */
 const source = { module: 'test/boundary', file: 'boundary.mu', text: boundary }
 const { program } = await loadSpecs(undefined, [source])
@@ -21,7 +21,7 @@ const model = (name: string) => modelsOf(program).get(name) as TModel
 const refusals = (all: readonly History[]) => all.flatMap(one => refused(one) ?? [])
 const heardBoth = (events: readonly Event[]) => events.filter(one => one.kind === 'heard').length > 1
 
-/** The last two things that a node heard, in the other order. */
+/** Swaps the last two deliveries of a node. */
 function swapped(history: History, node: number): History {
   const events = [...(history.get(node) ?? [])]
   const [b = 0, a = 0] = events.flatMap((one, i) => (one.kind === 'heard' ? [i] : [])).reverse()
@@ -41,20 +41,20 @@ describe('the abstract membership has every history of Totem', () => {
     expect([made?.states, made?.histories.length]).toEqual([states, count])
     const { histories = [] } = made ?? {}
     expect(refusals(histories)).toEqual([])
-    // And it has no others: two members of one view who heard both words have them in one order.
+    // The check is not vacuous: two members of one view that delivered both messages must agree on their order.
     const both = histories.filter(one => one.size === 2 && [...one.values()].every(heardBoth))
     const together = both.filter(one => [...one.values()].every(all => all.filter(e => e.kind === 'view').length === 1))
     if (name !== 'BoundaryLossy') expect(together.length).toBeGreaterThan(0)
     for (const one of together) expect(refused(swapped(one, 1))).toMatch(/has no order/)
   })
 
-  test.each(two)('of two members, in walks at random of %s', name => {
+  test.each(two)('of two members, in random walks of %s', name => {
     const all = someHistories(model(name), program, machineOf, { seed, runs: usually(4), depth: 300 })
     expect(refusals(all)).toEqual([])
     expect(all.filter(one => [...one.values()].every(heardBoth)).length).toBeGreaterThan(0)
   })
 
-  test('of three members, in walks at random', () => {
+  test('of three members, in random walks', () => {
     const all = someHistories(model('BoundaryFaults'), program, machineOf, { seed, runs: usually(8), depth: 1000 })
     expect(refusals(all)).toEqual([])
     const views = all.flatMap(one => [...one.values()].flatMap(events => events.filter(e => e.kind === 'view')))
@@ -86,7 +86,7 @@ model Saying {
   }
 }`
 
-describe('the explorer makes every course of a ring', () => {
+describe('the explorer generates every outcome of a ring', () => {
   const { locals, orders } = new Parts(closedOf(saying), () => {})
   if (!orders) throw new Error('the world has one order')
   const members = [0, 1, 2]
@@ -110,7 +110,7 @@ describe('the explorer makes every course of a ring', () => {
     most === 0 ? [[]] : [[], ...words.flatMap(one => lists(most - 1).map(rest => [one, ...rest]))]
   const distinct = lists(4).filter(one => new Set(one).size === one.length)
 
-  /** What all heard, when groups go on together: those that are not in one died. */
+  /** Builds a history from each node's deliveries. The members of a group move to a new ring together; all other nodes crash. */
   const historyOf = (all: readonly (readonly string[])[], groups: readonly (readonly number[])[]): History =>
     new Map(
       members.map(node => {
@@ -128,7 +128,7 @@ describe('the explorer makes every course of a ring', () => {
       }),
     )
 
-  test('that is heard out: every order once', () => {
+  test('that delivers all messages: every order once', () => {
     const ends = orders.settled(ring).map(end => members.map(node => heard(node, end.locals[node] as number)))
     const inOrder = distinct.filter(one => one.length === 4 && one.indexOf('1 1') < one.indexOf('1 2'))
     expect(ends.map(one => one.map(all => all.join()).join(';')).sort()).toEqual(
@@ -141,11 +141,11 @@ describe('the explorer makes every course of a ring', () => {
     ['two and one', [[0, 1], [2]]],
     ['one and two', [[0], [1, 2]]],
     ...(thorough ? [['each alone', [[0], [1], [2]]] as [string, number[][]]] : []),
-  ])('that is given up, %s', (_, groups) => {
+  ])('that is interrupted, %s', (_, groups) => {
     const ends = orders.abandoned(ring, groups)
     const made = new Set(ends.map(end => members.map(node => heard(node, end.locals[node] as number).join()).join(';')))
     const wanted = new Set<string>()
-    // Members of a group have heard the same, so that one list stands for all of it.
+    // The members of a group deliver the same messages, so one list represents the group.
     const choose = (chosen: readonly (readonly string[])[]): void => {
       if (chosen.length < groups.length) {
         for (const one of distinct) choose([...chosen, one])
@@ -158,7 +158,7 @@ describe('the explorer makes every course of a ring', () => {
     expect([...made].sort()).toEqual([...wanted].sort())
   })
 
-  test('that is given up when a member died', () => {
+  test('that is interrupted when a member crashes', () => {
     const ends = orders.abandoned(ring, [[0], [1]])
     const made = new Set(ends.map(end => [0, 1].map(node => heard(node, end.locals[node] as number).join()).join(';')))
     const wanted = distinct.flatMap(a =>

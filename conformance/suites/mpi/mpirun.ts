@@ -9,15 +9,15 @@ export interface Ran {
 }
 
 export interface Launching {
-  /** Without any there is no `mpirun`. */
+  /** If this is absent or 0, `mpirun` is not used. */
   readonly ranks?: number
-  /** What stands before Node on the command line: options of `mpirun`, or a wrapper. */
+  /** The arguments that precede Node on the command line: options of `mpirun`, or a wrapper. */
   readonly before?: readonly string[]
   /** Called at the first line of progress. */
   readonly underWay?: (launcher: ChildProcess) => void
 }
 
-/** Only what hangs takes so long, in milliseconds. */
+/** In milliseconds. Only a hung process takes this long. */
 const timeout = 300_000
 
 export function missingForMpi(): string | undefined {
@@ -25,7 +25,7 @@ export function missingForMpi(): string | undefined {
   return stdout?.includes('Open MPI') ? undefined : 'the mpirun of Open MPI is not installed (openmpi-bin)'
 }
 
-/** Runs `muster` on this machine, whatever processors it has. */
+/** Runs `muster` on this machine, with more ranks than processors if necessary. */
 export function muster(args: readonly string[], { ranks, before = [], underWay }: Launching = {}): Promise<Ran> {
   const main = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const mpirun = ['mpirun', '--allow-run-as-root', '--oversubscribe', '--bind-to', 'none', '-n', `${ranks}`]

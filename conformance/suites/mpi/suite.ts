@@ -7,7 +7,7 @@ import { packageRoot } from '../../../src/specs/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { missingForMpi, muster, type Ran } from './mpirun.ts'
 
-/** Throws what is not as it should be. */
+/** A scenario fails by throwing. */
 type Scene = (folder: string) => Promise<unknown>
 
 const scenes: Readonly<Record<string, Scene>> = {
@@ -83,7 +83,7 @@ const nightly: Readonly<Record<string, Scene>> = {
   mutants: () => same(2, 'mutate Manager --sample 4'),
 }
 
-/** Ranks of Open MPI on this machine say what a single process says. */
+/** Tests that a search on several Open MPI ranks of this machine gives the same results as a single process. */
 export async function mpi(): Promise<SuiteResult> {
   const suite = 'mpi'
   const missing = missingForMpi()
@@ -97,7 +97,7 @@ export async function mpi(): Promise<SuiteResult> {
   return { suite, matched: all.length - failures.length, played: all.length, looks: all.length, failures, leftOut: [] }
 }
 
-/** Exit code and JSON are those of a single process, but for time and memory. */
+/** Asserts that the exit code and JSON equal those of a single process, apart from time and memory. */
 async function same(ranks: number, command: string): Promise<Ran> {
   const args = [...command.split(' '), '--json']
   const [alone, spread] = await Promise.all([muster(args), muster(args, { ranks })])
@@ -109,7 +109,7 @@ async function same(ranks: number, command: string): Promise<Ran> {
   return spread
 }
 
-/** A file with two-phase commit of so many resources, and a property that only its last states violate. */
+/** Writes a model of two-phase commit with a property that only its last states violate, and returns the path. */
 function committing(folder: string, resources: number): string {
   const file = path.join(folder, 'committing.mu')
   const text = `use models/reference/two-phase: TwoPhase3, Managing, Holding

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 
-/** One of Pacemaker's own tests: a CIB, and the graph that its scheduler makes of it. */
+/** A regression test of Pacemaker's scheduler: a CIB and the expected results. */
 export interface SchedulerTest {
   readonly name: string
-  /** 1 needs the least of a scheduler, 4 the most. */
+  /** The tier ranges from 1, which needs the fewest scheduler features, to 4. */
   readonly tier: string
-  /** The time that it is to decide at; without one the CIB's, or now. */
+  /** The time at which the scheduler runs, if the test sets one. */
   readonly at: string | undefined
   readonly cib: () => string
-  /** What Pacemaker makes of it: the graph, its drawing, the scores, and the text of a simulation. */
+  /** Reads Pacemaker's output: the transition graph as XML or dot, the scores, or the text of a simulation. */
   readonly expected: (kind: 'exp' | 'dot' | 'scores' | 'summary') => string
 }
 

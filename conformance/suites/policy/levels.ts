@@ -4,7 +4,7 @@ import { scoresText } from '../../../src/policy/scores.ts'
 import { simulationText } from '../../../src/policy/simulation/simulate.ts'
 import type { SchedulerTest } from './corpus.ts'
 
-/** A way to compare a decision with Pacemaker's: what is missing (-), and what is too much (+). */
+/** Compares one aspect of a decision with Pacemaker's, and returns the missing (-) and surplus (+) lines. */
 type Level = (test: SchedulerTest, decision: Decision) => readonly string[]
 
 export const levels = {
@@ -39,7 +39,7 @@ export function actionsDecided(decision: Decision): readonly string[] {
   return actionsOf(decision).map(({ element, key, node }) => `${element} ${key} ${node?.name ?? ''}`)
 }
 
-/** Line by line, blanks apart. */
+/** Compares line by line, ignoring whitespace. */
 function firstDifference(wanted: string, found: string): readonly string[] {
   const lines = (text: string) => [...text.split('\n').filter(line => line.trim() !== ''), '(the end)']
   const bare = (line = '') => line.replace(/\s/g, '')
@@ -52,7 +52,7 @@ function distinctLines(text: string): readonly string[] {
   return [...new Set(text.split('\n').map(line => line.trim().replace(/\s+/g, ' ')))].filter(line => line !== '')
 }
 
-/** Without the name of the function that printed them. */
+/** Returns the score lines without the name of the function that printed them. */
 function scoreValues(text: string): readonly string[] {
   return distinctLines(text.replace(/^[a-z_0-9]+:/gm, ''))
 }

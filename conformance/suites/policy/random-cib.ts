@@ -29,8 +29,8 @@ function isClone(sort: Top['sort']): boolean {
 }
 
 /**
- * A cluster drawn by lot, and what happens to it. Its nodes and resources stay; their options and constraints are drawn anew each time.
- * Unless the Pacemaker to compare with is `recent`, it keeps to what 2.1.5 decides as Pacemaker 3 does.
+ * A random cluster and its events. The nodes and resources are fixed; their options and constraints are drawn again for each CIB. Unless
+ * the Pacemaker to compare with is `recent`, it uses only features on which 2.1.5 and Pacemaker 3 agree.
  */
 export class RandomCluster {
   readonly nodes: readonly string[]
@@ -65,7 +65,7 @@ export class RandomCluster {
     return tag('cib', { ...versions, ...quorum }, tag('configuration', {}, ...configuration), status)
   }
 
-  /** As options of crm_simulate. */
+  /** Draws an event, as options of crm_simulate. */
   mishap(): readonly string[] {
     const { pick } = this.#lot
     const node = pick(this.nodes)
@@ -79,7 +79,7 @@ export class RandomCluster {
     ])
   }
 
-  /** Some monitors have found their resource dead. */
+  /** Changes some monitor results to "not running". */
   withFailures(status: string): string {
     return status.replace(/<lrm_rsc_op id="\w+_monitor_1\d+"[^>]*>/g, record =>
       this.#lot.chance(0.07) ? record.replace(/rc-code="\d+"/, 'rc-code="7"') : record,
@@ -136,7 +136,7 @@ export class RandomCluster {
 
   #primitive(id: string, sort: Top['sort']): string {
     const meta = pairs('meta_attributes', id, {
-      // Else 2.1.5 shuffles instances that run, which later versions do not.
+      // Without infinite stickiness 2.1.5 shuffles running clone instances, which later versions do not.
       'resource-stickiness': this.#recent || !isClone(sort) ? this.#maybe(0.4, 1, 100, 1000) : 'INFINITY',
       'migration-threshold': this.#maybe(0.2, 1, 2),
       'target-role': this.#maybe(0.06, 'Stopped'),
@@ -162,7 +162,7 @@ export class RandomCluster {
     )
   }
 
-  /** Only on those before it, so that there are no circles. */
+  /** Constraints refer only to earlier resources, so that they form no cycles. */
   #constraints(top: Top, earlier: readonly Top[]): readonly string[] {
     const { chance, pick } = this.#lot
     const { id } = top

@@ -17,11 +17,11 @@ interface Played {
   readonly name: string
   readonly looks: number
   readonly lines: readonly string[]
-  /** crm_simulate's own graph cannot be carried out, so it is no measure. */
+  /** crm_simulate's own graph cannot be executed, so it is no valid reference. */
   readonly invalid: boolean
 }
 
-/** The policy engine beside the crm_simulate of this machine, on CIBs that are drawn by lot: the same actions on the same nodes. */
+/** Compares the scheduler with the installed crm_simulate on random CIBs. Both must schedule the same actions on the same nodes. */
 export async function policyRandom(): Promise<SuiteResult> {
   const version = /\d+\.\d+\.\d+/.exec(spawnSync('crm_simulate', ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[0]
   if (version === undefined) {
@@ -37,7 +37,7 @@ export async function policyRandom(): Promise<SuiteResult> {
     .filter(one => one.invalid)
     .map(({ name }) => ({ name, reason: "crm_simulate's graph waits for an action that it does not have" }))
   const failures = played.filter(one => one.lines.length > 0)
-  // What differs stays, to be looked at.
+  // The files are kept for inspection if anything differs.
   if (failures.length + leftOut.length === 0) rmSync(folder, { recursive: true })
   return {
     ...{ suite, played: played.length, matched: played.length - failures.length, failures, leftOut },
@@ -46,7 +46,7 @@ export async function policyRandom(): Promise<SuiteResult> {
   }
 }
 
-/** Each CIB has the status that crm_simulate came to with the one before. */
+/** Runs the steps of one seed. Each CIB has the status that crm_simulate produced from the previous one. */
 function* play(seed: number, recent: boolean, folder: string): Generator<Played> {
   const cluster = new RandomCluster(random(seed), recent)
   let status = '<status/>'

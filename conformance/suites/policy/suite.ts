@@ -12,10 +12,10 @@ const suite = 'policy'
 type Level = keyof typeof levels
 const names = Object.keys(levels) as Level[]
 
-/** So many of the 597 tests have matched; fewer is a step back. */
+/** The number of the 597 tests that match at each level. A lower number is a regression. */
 const pinned: Readonly<Record<Level, number>> = { L1: 592, L2: 590, L3v: 582, L4: 581 }
 
-/** For tests without a time of their own: later than all that they record, and the same in every run. */
+/** The fixed time for tests that set none. It is later than every time that they record. */
 const usualTime = '2026-07-01'
 
 interface Result {
@@ -25,7 +25,7 @@ interface Result {
   readonly seconds: number
 }
 
-/** The policy engine against the regression tests of Pacemaker's scheduler, which are read where they lie. */
+/** Runs the scheduler on the regression tests of Pacemaker's scheduler, which are read from the corpus. */
 export async function policy({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'pacemaker-scheduler')
   if (!folder || !existsSync(folder))

@@ -13,8 +13,8 @@ interface Done {
 }
 
 /**
- * What the logs of a cluster tell of an incident, beside what was done to it: who was killed died, who was asked to stop was stopped,
- * and where the network was cut nodes lost each other. Then the questions of public reports.
+ * Compares the diagnosis of a cluster's logs with the faults that were injected. It must report killed nodes as crashed or lost, stopped
+ * nodes as stopped, and network cuts as partitions. The suite also runs the cases from public reports.
  */
 export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'incidents'
@@ -42,7 +42,7 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
 }
 
 function compared(said: readonly string[], done: readonly Done[]): string[] {
-  // A daemon that refuses its configuration can be killed, and is not there.
+  // A daemon that refused its configuration was not running when it was to be killed.
   const refused = new Set(nodesIn(said, /^Corosync exited unexpectedly on node (\d+)/))
   const nodes = (wanted: (one: Done) => boolean) =>
     unique(done.flatMap(one => (one.node !== undefined && wanted(one) && !refused.has(one.node) ? [one.node] : [])))

@@ -7,7 +7,7 @@ import { packageRoot } from '../../../src/specs/load.ts'
 import type { SuiteResult } from '../suite.ts'
 import { tellersIn } from './tellers.ts'
 
-/** A question after a public report. Its patterns are model-labelled, and a floor for a right answer. */
+/** A question from a public report. Its patterns are model-labelled, and are the minimum that a correct answer must satisfy. */
 interface Case {
   readonly id: string
   readonly kind: string
@@ -23,7 +23,7 @@ const answered = new Set(
   ),
 )
 
-/** Holds what Muster says of each case in the folder against that case's patterns. */
+/** Checks Muster's output for each case in the folder against that case's patterns. */
 export async function reportedCases(
   folder: string,
 ): Promise<Pick<SuiteResult, 'played' | 'looks' | 'failures' | 'leftOut'>> {

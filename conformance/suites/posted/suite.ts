@@ -7,7 +7,7 @@ import { judgeLogs, logLawsOf } from '../../checker/logs/judge.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { tellersIn } from './tellers.ts'
 
-/** What the people who posted these logs wanted to know: words of the answer, by the number of the excerpt. */
+/** Patterns for the diagnosis that each poster was looking for, by the number of the excerpt. */
 const answers: Readonly<Record<string, RegExp>> = {
   '01': /link to node 3 went down 3 s before/,
   '02': /Node 24 was shut down by an administrator/,
@@ -31,12 +31,12 @@ const answers: Readonly<Record<string, RegExp>> = {
   '36': /Node 3232261507 stopped forwarding the token/,
 }
 
-/** Of these small files the verdict is another one than accepted. */
+/** The expected verdicts of the small files that are not accepted. */
 const verdicts: Readonly<Record<string, string>> = { 'grep-totem-quorum-restart.log': 'undetermined' }
 
 /**
- * Logs as they were posted in public: none is rejected, since none of them shows a fault of the protocol, and each gets the answer
- * that its poster was looking for.
+ * Checks publicly posted logs. None may be rejected, since none shows a fault of the protocol, and each must get the diagnosis that its
+ * poster was looking for.
  */
 export async function postedLogs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'posted-logs'

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { survey } from '../../../src/logs/survey.ts'
 import { type Teller, tellersOf } from '../../../src/logs/tellers.ts'
 
-/** The logs of one cluster, gzipped or not, by the node that wrote them. */
+/** Reads the logs of one cluster, gzipped or not, and groups them by the node that wrote them. */
 export async function tellersIn(files: readonly string[]): Promise<readonly Teller[]> {
   const given = []
   for (const file of files) {

@@ -2,13 +2,13 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 
-/** A program that runs until its standard input ends. */
+/** Starts a program that runs until its standard input ends. */
 export function launch([command = '', ...args]: readonly string[], cwd: string) {
   const child = spawn(command, args, { cwd, stdio: ['pipe', 'pipe', 'inherit'], timeout: 30_000 })
   const ended = once(child, 'exit')
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
   return {
-    /** Waits for so many more lines of its output, and gives the last. */
+    /** Waits for `count` more lines of output, and returns the last. */
     async printed(count: number): Promise<string> {
       for (let left = count; ; left--) {
         const { done, value } = await lines.next()

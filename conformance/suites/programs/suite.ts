@@ -55,7 +55,9 @@ const scenes: readonly Scene[] = [
   },
 ]
 
-/** Programs in Python and Go speak over UDP while their server is killed; `muster conform` accepts them, and rejects each bug. */
+/**
+ * Runs Python and Go programs over UDP and kills their server. `muster conform` must accept their traces, and reject each injected bug.
+ */
 export async function programs(): Promise<SuiteResult> {
   const suite = 'programs'
   const missing = ['python3', 'go'].find(tool => spawnSync(tool, ['--help']).error)

@@ -5,10 +5,10 @@ import path from 'node:path'
 import { text as textOf } from 'node:stream/consumers'
 import { packageRoot } from '../../../src/specs/project.ts'
 
-/** Only for what hangs. */
+/** In milliseconds. Only a hung command takes this long. */
 const patience = 300_000
 
-/** Somebody with a shell and the pages. Whatever does not go as a page says is thrown. */
+/** Follows pages of the manual in a shell, as a user would, and throws when a result differs from the page. */
 export class Reader {
   folder: string
   looks = 0
@@ -39,7 +39,7 @@ export class Reader {
     writeFileSync(path.join(this.folder, file), text)
   }
 
-  /** Each line has to end with the code of its comment `# exit N`, or with 0. */
+  /** Runs shell commands. Each must exit with the code in its comment `# exit N`, or with 0. */
   async run(lines: string): Promise<void> {
     this.#output = ''
     const background: Promise<string | undefined>[] = []
@@ -53,7 +53,7 @@ export class Reader {
     }
   }
 
-  /** The last commands printed these lines, in this order; `…` stands for anything. */
+  /** Asserts that the last commands printed these lines in this order; `…` matches anything. */
   sees(lines: string): void {
     let from = 0
     for (const part of lines
@@ -86,7 +86,7 @@ export class Reader {
   }
 }
 
-/** Without the checkout's programs, and with nothing hoisted: a project may import only what it depends on. */
+/** Hides the checkout's programs and disables hoisting, so that a project can import only its own dependencies. */
 function environment(): NodeJS.ProcessEnv {
   const folders = (process.env.PATH ?? '').split(path.delimiter).filter(one => !one.includes('node_modules'))
   return {

@@ -13,13 +13,13 @@ const examples = 'node_modules/muster-ha/conformance/examples'
 interface Scene {
   readonly name: string
   readonly play: (reader: Reader) => Promise<void>
-  /** Why it is not played. */
+  /** The reason why the scenario is skipped. */
   readonly leftOut?: string | false
 }
 
 const nightly = !process.env.MUSTER_NIGHTLY && 'only with MUSTER_NIGHTLY'
 
-/** Each goes on in the folder that those before it have made. */
+/** Each scenario continues in the folder that the earlier ones left. */
 const scenes: readonly Scene[] = [
   { name: 'the tutorial', play: reader => reader.follow('src/docs/write/tutorial.md') },
   { name: 'a leader over the library', play: reader => reader.follow('src/docs/write/projects.md') },
@@ -34,7 +34,7 @@ const scenes: readonly Scene[] = [
   { name: 'the VS Code extension', play: extension, leftOut: nightly },
 ]
 
-/** Follows the pages for authors to the letter, outside the checkout, with the package from a tarball. Needs the npm registry. */
+/** Follows the manual's pages for spec authors outside the checkout, with the package from a tarball. Needs the npm registry. */
 export async function project(): Promise<SuiteResult> {
   if (!process.env.CI && spawnSync('npm', ['view', 'typescript', 'name'], { timeout: 30_000 }).status !== 0)
     return skipped('project', 'the npm registry does not answer')

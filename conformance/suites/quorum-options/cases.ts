@@ -1,9 +1,9 @@
-/** A section `quorum`, in a cluster of so many nodes; and their votes, where a file gives them. */
+/** A `quorum` section for a cluster of `nodes` nodes, with their `quorum_votes` if the file sets them. */
 export interface Case {
   readonly nodes: number
   readonly quorum: readonly string[]
   readonly votes?: readonly string[]
-  /** Timers of the section `totem`: what they come to is compared as well. */
+  /** Options of the `totem` section, whose effective values are compared as well. */
   readonly totem?: readonly string[]
 }
 
@@ -16,7 +16,7 @@ const device = (...lines: readonly string[]): Case => ({
   quorum: ['device {', ...lines, '}'],
 })
 
-/** Each way to write a value that somebody may come to: what corosync makes of it is what it should come to here. */
+/** Ways in which a user might write each value. Muster must interpret each as corosync does. */
 export const cases: readonly Case[] = [
   { nodes: 3, quorum: [] },
   ...['0', '1', '3', '+5', '0007', '00000000000000000005', '-1', '600', '4294967296', '0x3', '3 votes', ''].map(
@@ -72,7 +72,7 @@ export const cases: readonly Case[] = [
   ].map(totem => ({ nodes: 5, quorum: [], totem })),
 ]
 
-/** One line for a person. */
+/** Describes a case in one line. */
 export function nameOf({ nodes, quorum, votes, totem = [] }: Case): string {
   const given = [...totem, ...quorum, ...(votes ? [`quorum_votes: ${votes.join(' and ')}`] : [])]
   return `${nodes} nodes, ${given.join(' ') || 'no option'}`

@@ -10,13 +10,13 @@ import { votequorumNode } from '../quorum/play.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { type Case, cases, nameOf } from './cases.ts'
 
-/** How many daemons run at once: they mostly wait. */
+/** The number of daemons that run in parallel; they mostly wait. */
 const atOnce = 8
 const patience = 20_000
 
 /**
- * How the options of the section `quorum` are written, and what a daemon makes of them: whether it starts, and what it then shows of a
- * node that is alone. The reader and the reducer have to come to the same.
+ * Starts a single real corosync with each spelling of the `quorum` options, and records whether it starts and which status it reports.
+ * Muster's parser and votequorum machine must give the same result.
  */
 export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
   const suite = 'quorum-options'
@@ -45,7 +45,7 @@ export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
   return { suite, matched: played - failures.length, played, looks: played, failures, leftOut: [] }
 }
 
-/** The node that runs has the id 2; the others are never there. */
+/** Builds the corosync.conf of a case. Only node 2 ever runs. */
 function confOf(
   { nodes, quorum, votes = [], totem = ['token: 300', 'token_coefficient: 0'] }: Case,
   address: string,
@@ -64,7 +64,7 @@ function confOf(
   ].join('')
 }
 
-/** By corosync's names, and by the reader's. */
+/** Pairs corosync's option names with the fields of Muster's parser. */
 const timers = Object.entries({
   token: 'token',
   token_retransmit: 'tokenRetransmit',
@@ -97,7 +97,7 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
       if (!member.up()) return refused
       const seen = await member.see()
       if (seen && seen.members.length > 0) {
-        // The list stands nowhere but in the log. No node has the id 0.
+        // The tie-breaker list appears only in the log. No node has the id 0.
         const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
         const values = member.values('runtime.config.totem.')
         return [

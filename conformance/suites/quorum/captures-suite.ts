@@ -16,9 +16,8 @@ import { type WireRing, wireRings } from './wire-rings.ts'
 const suite = 'quorum-captures'
 
 /**
- * What each node of a captured ring decided, explained by the packets alone: from the rings that form and the messages on
- * them, the machines of synchronisation and of votequorum come to what the node says in its next nodeinfo, and to what
- * corosync-quorumtool said on it.
+ * Checks votequorum against captures alone. Given the captured rings and messages, the Sync and Votequorum machines must reproduce each
+ * node's nodeinfo messages and the output of corosync-quorumtool on that node.
  */
 export async function quorumCaptures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'corosync', 'captures')
@@ -66,7 +65,7 @@ function explainFile(corpus: string, name: string, machines: readonly AnyMachine
   return { name, rings: rings.length, ...explainRun(run, rings, machines) }
 }
 
-/** Explains every node of a run that has a log, so that it was a corosync; of the log only what clients saw is used. */
+/** Replays every node that has a log, and so ran real corosync. Only the client observations of the run are used, not its log entries. */
 export function explainRun(
   { conf, logs }: LoggedRun,
   rings: readonly WireRing[],
@@ -83,7 +82,7 @@ export function explainRun(
   }
 }
 
-/** With the services that the node is seen to have; nothing when it never synchronised any. */
+/** Configures a node with the services that it announced. Returns `undefined` if it never announced any. */
 function nodeOf(
   conf: CorosyncConf,
   self: NodeId,

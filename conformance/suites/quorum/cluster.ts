@@ -8,33 +8,33 @@ import type { Seen } from './scenario.ts'
 interface Living {
   readonly node: Node
   state: NodeState
-  /** The members of the view that it has installed; empty before the first. */
+  /** The members of the installed view; empty before the first view. */
   view: readonly NodeId[]
-  /** By the timer's key, when it fires. */
+  /** The armed timers, by key. */
   readonly timers: Map<string, { readonly due: number; readonly timer: Named }>
 }
 
 /** Votequorum on several nodes over an abstract membership, in simulated time: each component of the network has one view. */
 export interface QuorumCluster {
-  /** The node begins a life; its view comes with the next `settle`, or first one of its own when it starts alone. */
+  /** Starts a node. If `alone`, it first installs a singleton view; otherwise its first view comes with the next `settle`. */
   readonly start: (id: NodeId, node: Node, alone: boolean) => void
-  /** The node is gone, without a word; what it keeps on disk is there when it starts again. */
+  /** Stops a node uncleanly. Its durable state survives a restart. */
   readonly crash: (id: NodeId) => void
-  /** The node is gone, having said so as far as votequorum does. */
+  /** Shuts a node down cleanly, so that votequorum can announce it. */
   readonly leave: (id: NodeId) => void
-  /** A signal to one node, like an operator's; what it then says is delivered. */
+  /** Sends a signal to one node, as an operator would, and delivers the resulting multicasts. */
   readonly tell: (id: NodeId, signal: Named) => void
-  /** Nodes hear each other when this gives the same number. */
+  /** Partitions the network. Nodes are connected if `blockOf` maps them to the same number. */
   readonly connect: (blockOf: (id: NodeId) => number) => void
-  /** Every component whose members are others than its nodes have installed installs them, in one round. */
+  /** Installs a new view in every component whose membership has changed, and delivers the resulting multicasts. */
   readonly settle: () => void
-  /** Lets time pass; timers that come due on the way fire, the earliest first. */
+  /** Advances the clock, and fires the timers that expire on the way, earliest first. */
   readonly passUntil: (time: number) => void
   readonly up: () => readonly NodeId[]
   readonly see: (id: NodeId) => Seen
 }
 
-/** All nodes down, the network whole, time 0. */
+/** Creates a cluster at time 0, with all nodes down and no partition. */
 export function quorumCluster(): QuorumCluster {
   const alive = new Map<NodeId, Living>()
   const left = new Map<NodeId, NodeState>()

@@ -18,7 +18,7 @@ const info = (flags: number) => ({ kind: 'VotequorumNodeInfo', nodeid: 1, votes:
 
 type Said = typeof build | typeof barrier | ReturnType<typeof info>
 
-/** What node 1 multicasts on a ring of its own. */
+/** Captures these multicasts of node 1 on a singleton ring, and reads the rings back. */
 function wire(...said: readonly Said[]) {
   const sent = said.map((message, i): Sent => {
     const sync = message.kind !== 'VotequorumNodeInfo'
@@ -44,14 +44,14 @@ function explain(rings: ReturnType<typeof wire>, quorate = false) {
   return explainRun({ name: 'test', conf, logs: [{ node: 1, entries: [], looks }] }, rings, machines)
 }
 
-it('puts together what a ring is and what is said on it', () => {
+it('reconstructs the members and messages of a ring', () => {
   const [ring, ...others] = wire(info(8), build, info(8), barrier)
   expect(others).toEqual([])
   expect(ring).toMatchObject({ rep: 1, seq: 5, members: [1] })
   expect(ring?.said.map(one => one.payload.kind)).toEqual(['NodeInfo', 'ServiceBuild', 'NodeInfo', 'Barrier'])
 })
 
-it('comes from the packets of a node to what it says and shows', () => {
+it('reproduces the messages and status of a node from its packets', () => {
   expect(explain(wire(info(8), build, info(8), barrier))).toEqual({
     nodes: 1,
     looks: 4,
@@ -78,6 +78,6 @@ it('finds a verdict that the packets do not explain', () => {
   expect(mismatches.map(one => one.field)).toEqual(['quorate', 'flags'])
 })
 
-it('tells nothing of a node whose life did not begin in the capture', () => {
+it('skips a node that started before the capture', () => {
   expect(explain(wire(build, info(8), barrier))).toMatchObject({ looks: 0, mismatches: [] })
 })

@@ -7,30 +7,29 @@ import { votequorum } from './replay-log.ts'
 import { differences, type LoggedLook, type Mismatch } from './scenario.ts'
 import { type RingName, ringOf, type WireMessage, type WireRing } from './wire-rings.ts'
 
-/** What a capture tells of one node's decisions. */
+/** The result of replaying a capture for one node. */
 export interface Explained {
-  /** Decisions that were looked at: what the node said of itself, and what clients saw. */
+  /** The number of comparisons: the node's own messages, and client observations. */
   readonly looks: number
-  /** Of them, those that clients saw while the packets left more than one state to the node. */
+  /** The number of client observations for which the packets left more than one candidate state. */
   readonly open: number
-  /** Nodeinfo messages that were said when others had been heard already, and say so. */
+  /** The number of nodeinfo messages that already reflect messages received from other nodes. */
   readonly late: number
   readonly mismatches: readonly Mismatch[]
 }
 
-/** What a node may be like at some place of a capture. */
+/** A state that the node may be in at some point of the capture. */
 interface Guess {
   readonly state: NodeState
   readonly timers: ReadonlyMap<string, { readonly due: number; readonly timer: Named }>
-  /** What it has said and was not seen to say yet. */
+  /** The multicasts that the machines have emitted and that have not yet appeared in the capture. */
   readonly said: readonly Named[]
 }
 
 /**
- * Explains what one node decided by the packets of its rings alone. The machines of synchronisation and of votequorum are given
- * the memberships and messages that a capture shows, in their order; what they say must be what the node said. Where a
- * ring ended a capture does not tell how much of it the node heard: every end that fits what the node said is kept. What
- * clients saw must then be explained by one of the states that are left.
+ * Replays a capture for one node. The Sync and Votequorum machines receive the captured memberships and messages in order, and their
+ * multicasts must equal those of the real node. A capture does not show how many of a ring's last messages the node received, so every
+ * prefix that fits the node's own messages remains a candidate. Each client observation must match one of the candidates.
  */
 export function explainNode(node: Node, rings: readonly WireRing[], looks: readonly LoggedLook[]): Explained {
   return new Explanation(node).explain(rings, looks)
@@ -42,10 +41,12 @@ class Explanation {
   #looks = 0
   #open = 0
   #lateWords = 0
-  /** What it may be like with all heard that was said, and what without what came after its own last word on this ring. */
+  /**
+   * `#now` assumes that all messages so far were delivered. `#ends` also allows any shorter prefix that includes the node's last message.
+   */
   #now: readonly Guess[] = []
   #ends: readonly Guess[] = []
-  /** When something was seen last, and the rings since then of which there is no packet. */
+  /** The time of the last captured message, and the later rings of which no packet was captured. */
   #last = 0
   #unseen: WireRing[] = []
 
@@ -69,7 +70,7 @@ class Explanation {
   #play({ ring, born, exempt }: Round, lookUntil: (time: number) => void): void {
     const own = ring.said.filter(one => one.from === this.#node.self)
     const at = own[0]?.at ?? ring.at
-    // Nobody can tell when it formed: before a look that shows it, and before the next that is seen.
+    // Its formation time is unknown: it precedes the first observation that shows it, and the next captured ring.
     if (at === undefined && !born) this.#unseen.push(ring)
     if (at === undefined && !born) return
     const from = at ?? this.#last
@@ -87,7 +88,7 @@ class Explanation {
         left--
       }
       this.#now = this.#now.map(guess => this.#hear(guess, message))
-      // Behind its last word nobody can tell how much more it heard, if the ring ends.
+      // If the ring ends, any number of the messages after the node's own last one may have been delivered.
       this.#ends = distinct(left === 0 ? [...this.#ends, ...this.#now] : this.#now)
     }
   }
@@ -97,7 +98,7 @@ class Explanation {
     return this.#step(guess, at, { kind: 'signal', signal: rec(signal) as Named })
   }
 
-  /** On a ring of one of which there is no packet, with as much heard of what it said as fits what comes after. */
+  /** Installs a singleton ring of which no packet was captured, and returns a candidate for each prefix of the node's own deliveries. */
   readonly #alone = (before: readonly Guess[], ring: WireRing): readonly Guess[] => {
     const at = this.#last
     const all: Guess[] = []
@@ -116,9 +117,9 @@ class Explanation {
     return this.#make(fresh, at, { kind: 'start' })
   }
 
-  /** Keeps those who said this; none of them, and the difference is told. */
+  /** Keeps the candidates that emitted this message. If none did, it records a mismatch and keeps all. */
   #says({ at, payload }: WireMessage): readonly Guess[] {
-    // A node without a quorum device says nothing of one here.
+    // The replayed node has no quorum device, so it emits no nodeinfo about one.
     if (this.#now.length === 0 || ofDevice(payload)) return this.#now
     this.#looks++
     const leaving = isLeaving(payload)
@@ -141,8 +142,8 @@ class Explanation {
   }
 
   /**
-   * corosync lets a service speak when the token comes, and by then others may have been heard: then it says what it has come
-   * to know meanwhile. `undefined` when that does not explain it either.
+   * corosync lets a service send only when the token arrives, so its nodeinfo may reflect messages that were delivered in the meantime.
+   * Returns the candidate that results from such a late turn, or `undefined` if that does not explain the message either.
    */
   #late(guess: Guess, at: number, payload: Rec & Named): Guess | undefined {
     const place = guess.said.findIndex(one => one.kind === 'NodeInfo')
@@ -213,18 +214,18 @@ class Explanation {
   }
 }
 
-/** One ring of a node, in the order of its rings. */
+/** A ring that a node installed. */
 interface Round {
   readonly ring: WireRing
-  /** A life of the node begins with it. */
+  /** The ring is the first of an incarnation of the node. */
   readonly born: boolean
-  /** The first word of a life, which nothing asks votequorum for. */
+  /** The first message of an incarnation, which the machines do not emit and which is therefore not compared. */
   readonly exempt: WireMessage | undefined
 }
 
 /**
- * The rings that a node installed: where it said something, those that it built services for, were it on a later ring, and
- * those that it came from. It says what it brings once before it synchronises, in the first ring of each life.
+ * Returns the rings that a node installed: those on which it sent a message, those that its service builds name (even if sent on a later
+ * ring), and those that commit tokens give as its previous ring. Each incarnation sends one nodeinfo before it first synchronises.
  */
 function roundsOf(self: NodeId, rings: readonly WireRing[]): Round[] {
   const own = new Map(rings.map(ring => [ring, ring.said.filter(one => one.from === self)] as const))
@@ -238,7 +239,7 @@ function roundsOf(self: NodeId, rings: readonly WireRing[]): Round[] {
     const born = beginsLife(said)
     if (born) births.add(Math.min(ring.seq, ...built.map(one => one.seq)))
     const old = ring.old.get(self)
-    // Before the first ring of a life it was on none.
+    // The first ring of an incarnation has no previous ring.
     if (old && !born && old.seq > youngest && said.length > 0) named.add(nameOf(old))
     if (said.length > 0) youngest = ring.seq
   }
@@ -249,7 +250,7 @@ function roundsOf(self: NodeId, rings: readonly WireRing[]): Round[] {
   })
 }
 
-/** What a node says at its turn is followed by a barrier; what it says at first, by what it builds. */
+/** A regular nodeinfo is followed by a barrier, whereas the first of an incarnation is followed by a service build. */
 function beginsLife([first, next]: readonly WireMessage[]): boolean {
   return first?.payload.kind === 'NodeInfo' && (next === undefined || next.payload.kind === 'ServiceBuild')
 }

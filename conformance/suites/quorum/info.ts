@@ -8,12 +8,12 @@ import type { Seen } from './scenario.ts'
 interface Votequorum {
   readonly current: SortedSet<NodeId>
   readonly known: Standings
-  /** Nodes that went without a word of leaving; corosync keeps them in one list with the others. */
+  /** Nodes that left uncleanly; corosync keeps them in one list with the others. */
   readonly departed: Standings
 }
 type Standings = SortedMap<NodeId, { readonly votes: number; readonly expected: number; readonly member: boolean }>
 
-/** What `corosync-quorumtool -s` shows on a node whose lowest machine is votequorum. */
+/** Returns the status that `corosync-quorumtool -s` would show on a node whose lowest machine is votequorum. */
 export function see(node: Node, state: NodeState): Seen {
   const info = quorumInfo(node, state)
   if (!info) throw new Error('votequorum tells nothing of itself')
@@ -28,7 +28,7 @@ export function see(node: Node, state: NodeState): Seen {
   }
 }
 
-/** Every node that votequorum knows of, as it counts it. */
+/** Returns votequorum's table of nodes, with the membership, votes and expected votes of each. */
 export function counted(state: NodeState): ReadonlyMap<NodeId, string> {
   const { known, departed } = votequorumOf(state)
   const all = [...known, ...departed].sort(([a], [b]) => a - b)

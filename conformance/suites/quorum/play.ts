@@ -6,19 +6,18 @@ import { type QuorumCluster, quorumCluster } from './cluster.ts'
 import { replayLog } from './replay-log.ts'
 import { type Act, differences, type LoggedRun, type Mismatch, type Scenario, type Seen } from './scenario.ts'
 
-/** What came of a scenario. `looks` counts the comparisons, one for each node at each step. */
+/** The result of a scenario. `looks` counts the comparisons, one for each node at each observation. */
 export type Played =
   | { readonly name: string; readonly looks: number; readonly mismatches: readonly Mismatch[] }
   | { readonly name: string; readonly leftOut: string }
 
-/** How nodes that start find each other: each joins those who run at once, or has a ring of its own before. */
+/** Whether a starting node joins the running nodes at once, or forms a singleton ring first. */
 export type Boot = 'joining' | 'alone first'
 
 /**
- * Plays a scenario through the reducer of votequorum, and compares what each node shows at each look. A node whose
- * configuration the spec refuses does not start. Losses are noticed after `detection`; starts and heals at once, one
- * after the other. Real nodes that start together may or may not form rings of their own first; no outcome should depend
- * on that.
+ * Runs a scenario on the votequorum reducer, and compares each node's status at each observation. A node whose configuration the spec
+ * refuses does not start. Crashes and partitions take effect after `detection`; starts and heals take effect at once, in order. Real
+ * nodes that start together may or may not form singleton rings first, and no outcome should depend on that.
  */
 export function play(scenario: Scenario, machine: AnyMachine, boot: Boot = 'joining'): Played {
   const stranger = neverStarted(scenario.acts)
@@ -26,9 +25,9 @@ export function play(scenario: Scenario, machine: AnyMachine, boot: Boot = 'join
   return new Player(scenario, machine, boot).play()
 }
 
-/** Plays each node of a run by its own log. */
+/** Replays each node of a run from its own log. */
 export function playLogs({ name, conf, logs, orders = [] }: LoggedRun, machine: AnyMachine): Played {
-  // These lower expectations where the log does not show it.
+  // These options lower the expected votes at points that the log does not show.
   const tables = !conf.quorum.lastManStanding && !conf.quorum.allowDownscale
   const played = logs.map(({ node, entries, looks }) => {
     const made = votequorumNode(conf, machine, node, 'Synchronised')
@@ -41,7 +40,7 @@ export function playLogs({ name, conf, logs, orders = [] }: LoggedRun, machine: 
   }
 }
 
-/** A node of votequorum alone, as corosync 3.1 has it; nothing when the spec refuses its configuration. */
+/** Configures a node that runs only votequorum, as in corosync 3.1. Returns `undefined` if the spec refuses the configuration. */
 export function votequorumNode(
   conf: CorosyncConf,
   machine: AnyMachine,
@@ -57,7 +56,7 @@ class Player {
   readonly #boot: Boot
   readonly #machine: AnyMachine
   readonly #cluster: QuorumCluster = quorumCluster()
-  /** When a loss that nobody has noticed yet will be. */
+  /** The times at which pending crashes and partitions will be detected. */
   #noticed: number[] = []
   #looks = 0
   #step = 0
@@ -137,7 +136,7 @@ function blocksOf(blocks: readonly (readonly NodeId[])[]): (id: NodeId) => numbe
   return id => block.get(id) ?? -id
 }
 
-/** A member that is no node of this run: somebody else took part. */
+/** Finds an observed member that the scenario never starts, which means that a foreign node took part. */
 export function neverStarted(acts: readonly Act[]): NodeId | undefined {
   const started = new Set<NodeId>()
   for (const act of acts) {

@@ -36,8 +36,8 @@ const look = (at: number, seen: Record<number, Seen>): Act => ({
   seen: new Map(Object.entries(seen).map(([id, one]) => [Number(id), one])),
 })
 
-describe('playing scenarios', () => {
-  it('notices a loss when its time is over, and lets timers fire in between', () => {
+describe('running scenarios', () => {
+  it('detects a crash after the detection time, and lets timers fire in between', () => {
     const quorum = 'last_man_standing: 1\nlast_man_standing_window: 1000\n'
     const three = { members: [1, 2, 3], quorate: true }
     const acts = [
@@ -54,7 +54,7 @@ describe('playing scenarios', () => {
     expect(play(scenario(4, quorum, acts, 500), machine)).toEqual({ name: 'test', looks: 9, mismatches: [] })
   })
 
-  it('says step, node and field of what differs', () => {
+  it('reports the step, node and field of a mismatch', () => {
     const acts = [
       ...start(0, 1, 2),
       look(1, { 1: { members: [1, 2], quorate: false, quorum: 3 }, 3: { members: [3], quorate: true } }),
@@ -78,7 +78,7 @@ describe('playing scenarios', () => {
     expect(play(scenario(3, quorum, [...start(0, 1, 2, 3), look(1, {})]), machine)).toMatchObject({ mismatches: [] })
   })
 
-  it.runIf(recorded)('gives what real corosync and vqsim gave, whichever way nodes that start together meet', () => {
+  it.runIf(recorded)('matches real corosync and vqsim, whether or not nodes first form singleton rings', () => {
     const logs = path.join(corpus, 'corosync', 'logs')
     const vqsim = path.join(corpus, 'vqsim')
     const all = [
@@ -118,7 +118,7 @@ describe('a recorded run', () => {
     const read = readReal(folder)
     return 'acts' in read ? play(read, machine) : read
   }
-  it('is played with what its operator changed by corosync-quorumtool', () => {
+  it('is replayed with the changes made by corosync-quorumtool', () => {
     expect(
       run('corosync-quorumtool -v 3 -n 2', '/usr/sbin/corosync-quorumtool -s', 'corosync-quorumtool -e5'),
     ).toMatchObject({

@@ -1,23 +1,23 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import { logLine } from '../../../src/formats/corosync-log.ts'
 
-/** What one node's log (`debug: on`) says of votequorum, in order. `at`: milliseconds since 1970, the log in UTC. */
+/** A votequorum event in one node's debug log. `at` is in milliseconds since 1970; the log is read as UTC. */
 export type LogEntry = { readonly at: number } & (
   | { readonly kind: 'start' }
   /** A ring is installed. */
   | { readonly kind: 'ring'; readonly members: readonly NodeId[] }
-  /** Votequorum has its turn in the synchronisation of a ring, called as corosync writes it, and is done with it. */
+  /** Votequorum's turn in the synchronisation of `ring` (in corosync's notation) begins; `activate` ends it. */
   | { readonly kind: 'turn'; readonly ring: string }
   | { readonly kind: 'activate' }
   /** A nodeinfo message; `about` 0 is the sender's quorum device. */
   | { readonly kind: 'heard'; readonly from: NodeId; readonly about: number; readonly info: LoggedInfo }
-  /** A node's change of expected votes or of votes, whose numbers the log does not have. */
+  /** A node changed votes or expected votes; the log does not give the numbers. */
   | { readonly kind: 'changed'; readonly from: NodeId }
-  /** The daemon is to stop, and begins to. */
+  /** The daemon begins to shut down. */
   | { readonly kind: 'shut down' }
-  /** The verdict is told. */
+  /** Votequorum notifies its clients of the quorum state. */
   | { readonly kind: 'told'; readonly quorate: boolean }
-  /** What the node knew when it counted: of each node whether it is a member, its votes, and the votes it expects. */
+  /** The node table at a vote count: the membership, votes and expected votes of each node. */
   | { readonly kind: 'counted'; readonly nodes: ReadonlyMap<NodeId, string> }
 )
 export interface LoggedInfo {
@@ -29,11 +29,11 @@ export interface LoggedInfo {
 const stamp = /^(\w{3}) +(\d+) (\d+):(\d+):(\d+)\.(\d{3}) /
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
-/** Reads a log with `timestamp: hires`; its stamps name no year. Lines that say nothing of the above are passed over. */
+/** Parses a log with `timestamp: hires`, whose timestamps have no year. All other lines are ignored. */
 export function readLog(text: string, year: number): LogEntry[] {
   const entries: LogEntry[] = []
   let from = 0
-  /** Answers to a client look like what is told to everybody. */
+  /** A reply to one client is logged like a notification to all, and has to be skipped. */
   let answering = false
   let told = false
   for (const line of text.split('\n')) {
@@ -79,7 +79,7 @@ export function readLog(text: string, year: number): LogEntry[] {
   return entries
 }
 
-/** A node as `counted` has it. */
+/** Formats an entry of the node table for comparison. */
 export function shownNode(member: boolean, votes: number, expected: number): string {
   return `${member ? 'member' : 'gone'} ${votes}/${expected}`
 }

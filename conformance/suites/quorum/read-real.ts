@@ -8,7 +8,7 @@ import { neverStarted } from './play.ts'
 import { readLog } from './read-log.ts'
 import type { Act, LeftOut, LoggedRun, Scenario, Seen } from './scenario.ts'
 
-/** One entry of events.json: `t` in seconds, `ev` what was done. */
+/** One entry of events.json: `t` is the time in seconds, and `ev` the kind of event. */
 interface Entry {
   readonly t: number
   readonly ev: string
@@ -17,11 +17,11 @@ interface Entry {
   readonly groups?: readonly (readonly number[])[]
   readonly label?: string
   readonly rows?: readonly Row[]
-  /** What was run on the node, as typed. */
+  /** The command line that was run on the node. */
   readonly cmd?: string
 }
 
-/** What corosync-quorumtool -s said on one node; only `node` and `up` when it said nothing. */
+/** The output of `corosync-quorumtool -s` on one node. Only `node` and `up` are present if there was none. */
 interface Row {
   readonly node: number
   readonly up: boolean
@@ -34,7 +34,7 @@ interface Row {
   readonly flags?: string
 }
 
-/** A run of real corosync: a folder with corosync.conf and events.json (what was done, and what was seen). */
+/** Reads a run of real corosync from a folder with corosync.conf and events.json, which lists the actions and observations. */
 export function readReal(folder: string): Scenario | LoggedRun | LeftOut {
   const name = path.basename(folder)
   const file = path.join(folder, 'corosync.conf')
@@ -54,17 +54,17 @@ export function readReal(folder: string): Scenario | LoggedRun | LeftOut {
       (entry.t - begin) * 1000,
       conf.nodes.map(node => node.id),
     )
-    // What comes of it is a matter of timing below the membership, and the logs have it.
+    // The outcome of such an event depends on timing below the membership layer, so the run is replayed from its logs.
     if (!made) return readLogs(folder)
     acts.push(...made)
   }
   if (!acts.some(act => act.kind === 'look')) return { name, leftOut: 'nothing was looked at' }
   if (neverStarted(acts) !== undefined) return readLogs(folder)
-  // A loss is noticed when the token is, and given up when consensus cannot be had with the lost.
+  // A new ring forms after the token timeout and then the consensus timeout.
   return { name, conf, acts, detection: conf.totem.token + conf.totem.consensus }
 }
 
-/** The same run as the log of each node has it: nI.corosync.log.gz. */
+/** Reads a run from the log of each node, nI.corosync.log.gz. */
 export function readLogs(folder: string): LoggedRun | LeftOut {
   const name = path.basename(folder)
   const file = path.join(folder, 'corosync.conf')
@@ -74,7 +74,7 @@ export function readLogs(folder: string): LoggedRun | LeftOut {
   const year = new Date((entries[0]?.t ?? 0) * 1000).getUTCFullYear()
   const logs = conf.nodes.flatMap(({ id }) => {
     const log = path.join(folder, `n${id}.corosync.log.gz`)
-    // A node that is no corosync has none.
+    // A node that did not run corosync has no log.
     if (!existsSync(log)) return []
     const looks = entries.flatMap(({ t, label = '', rows = [] }) =>
       rows.flatMap(row => (row.up && row.node === id ? [{ at: t * 1000, label, seen: seenOf(row) }] : [])),
@@ -110,7 +110,7 @@ function actsOf(entry: Entry, at: number, nodes: readonly NodeId[]): Act[] | und
   return undefined
 }
 
-/** What an operator changes with corosync-quorumtool; `undefined` for a command that is not known here. */
+/** Translates a corosync-quorumtool command to a signal. Returns 'nothing' for a query, and `undefined` for any other program. */
 function askedBy(command: string, node: NodeId): Named | 'nothing' | undefined {
   const [program = '', ...words] = command.trim().split(/\s+/)
   if (!/(?:^|\/)corosync-quorumtool$/.test(program)) return undefined

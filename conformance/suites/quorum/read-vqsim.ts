@@ -14,13 +14,13 @@ interface File {
   }[]
 }
 
-/** What passed between a command and the look after it. */
+/** The milliseconds between a command and the observation after it. */
 const pause = 400
-/** How long the simulator's quorum device is registered before it polls: as long as quorum.device.timeout. */
+/** The milliseconds from the registration of vqsim's quorum device to its first poll, which equal quorum.device.timeout. */
 const firstPoll = 10_000
 const registered = rec({ kind: 'RegisterDevice', name: 'VQsim_qdevice' }) as Named
 
-/** A scenario played in corosync-vqsim, which runs the real votequorum.c: NAME.json beside NAME.conf. */
+/** Reads a scenario that was recorded in corosync-vqsim, which runs the real votequorum.c, from NAME.json and NAME.conf. */
 export function readVqsim(file: string): Scenario | LeftOut {
   const name = path.basename(file, '.json')
   const confFile = file.replace(/\.json$/, '.conf')
@@ -49,7 +49,7 @@ export function readVqsim(file: string): Scenario | LeftOut {
   return { name, conf, acts: simulator.acts, detection: 0 }
 }
 
-/** The simulator goes on where votequorum does not start; what it shows then has no meaning, but the refusal has. */
+/** Whether every node refused the configuration. vqsim continues after that, but its later output is meaningless. */
 function refusedByAll(file: string, nodes: number): boolean {
   const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
   return (
@@ -63,20 +63,20 @@ function refusal(nodes: readonly NodeId[]): Act[] {
   return [...starts, { at: pause, kind: 'look', label: 'refused', seen: new Map() }]
 }
 
-/** Turns the simulator's commands into acts. */
+/** Translates the commands of vqsim into actions. */
 class Simulator {
   readonly acts: Act[] = []
   readonly #first: readonly NodeId[]
   readonly #partition = new Map<NodeId, number>()
   #now = 0
-  /** When the simulator's device polls first. */
+  /** The time of the first poll of vqsim's device. */
   #polls: number | undefined
 
   constructor(first: readonly NodeId[]) {
     this.#first = first
   }
 
-  /** Why the command cannot be played. */
+  /** Appends the actions of a command. Returns a reason if the command is not supported. */
   run(command: string): string | undefined {
     const [verb = '', ...args] = command.split(' ')
     switch (verb) {
@@ -133,7 +133,7 @@ class Simulator {
   }
 }
 
-/** `1:4,5` */
+/** Parses a partition and its nodes, such as `1:4,5`. */
 function moves(text: string): [partition: number, ids: NodeId[]] {
   const [partition, ids = ''] = text.split(':')
   return [Number(partition), ids.split(',').map(Number)]

@@ -40,7 +40,7 @@ function play(text: string) {
   return playLogs({ name: 'test', conf, logs: [{ node: 1, entries: readLog(text, 2026), looks: [] }] }, machine)
 }
 
-it('reads what concerns votequorum, without what is answered to a client', () => {
+it('parses the votequorum events, and skips replies to a client', () => {
   const entries = readLog(`${log()}\nsomething else\n`, 2026)
   expect(entries.map(one => one.kind)).toEqual([...['start', 'ring', 'turn', 'heard', 'counted', 'activate', 'told']])
   expect(entries[0]?.at).toBe(Date.UTC(2026, 0, 2, 3, 4, 5, 100))

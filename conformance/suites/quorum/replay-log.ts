@@ -16,10 +16,9 @@ export interface Logged {
 }
 
 /**
- * Gives votequorum of one node what the node's log says that it heard, and compares what it then says, tells and knows:
- * its own nodeinfo messages, each verdict, the table it counts by, and what clients saw. So a run can be judged whose
- * rings nobody planned. With `tables` off the tables are not compared: where a timer lowers expectations the log has
- * them before and not after.
+ * Feeds one node's votequorum machine with the inputs in its log, and compares its nodeinfo messages, quorum notifications, node table
+ * and status with the recorded ones. This checks runs whose membership changes were not scripted. With `tables` off the node tables are
+ * not compared, because the log shows a table before a timer lowers the expected votes, and not after.
  */
 export function replayLog(
   node: Node,
@@ -44,7 +43,7 @@ class Replay {
   #state: NodeState | undefined
   readonly #timers = new Map<string, { readonly due: number; readonly timer: Named }>()
   #now = 0
-  /** What it said of itself and has not heard back yet, and what it told and the log has not. */
+  /** The node's own nodeinfo messages that are not yet delivered, and its notifications that the log has not yet shown. */
   #said: string[] = []
   #told: boolean[] = []
 
@@ -113,7 +112,7 @@ class Replay {
       flags: nodeInfoFlags(flags),
     })
     const mine = from === this.#node.self && about === from ? this.#said.shift() : undefined
-    // The first of a life is said before there is a ring, and nothing asks votequorum for it.
+    // The first nodeinfo of an incarnation is sent before any ring exists, and the machine does not emit it.
     if (mine !== undefined) this.#compare('its own nodeinfo', 'said', key(payload), mine)
     this.#hear({ kind: 'Deliver', payload, from })
   }

@@ -3,27 +3,27 @@ import type { Rec } from '../../../src/core/value.ts'
 import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import type { LogEntry } from './read-log.ts'
 
-/** A history of a cluster with what was seen on the way. Times are milliseconds from its beginning, and never fall. */
+/** The actions on a cluster and the observations of it. Times are milliseconds from the start, and never decrease. */
 export interface Scenario {
   readonly name: string
   readonly conf: CorosyncConf
   readonly acts: readonly Act[]
-  /** How long a loss of members goes unnoticed. */
+  /** The time until the loss of a member is detected. */
   readonly detection: number
 }
 
 export type Act = { readonly at: number } & (
   | { readonly kind: 'start' | 'crash' | 'leave'; readonly node: NodeId }
-  /** A client of the node asks this of it: an operator, or a quorum device, which registers and never polls. */
+  /** A request from a local client: an operator, or a quorum device that registers and never polls. */
   | { readonly kind: 'ask'; readonly node: NodeId; readonly signal: Named }
-  /** From now on only nodes of one block hear each other; a node in no block is alone. */
+  /** Partitions the network into blocks; a node in no block is isolated. */
   | { readonly kind: 'split'; readonly blocks: readonly (readonly NodeId[])[] }
   | { readonly kind: 'heal' }
-  /** What each node that is up should show. */
+  /** The expected status of each node that is up. */
   | { readonly kind: 'look'; readonly label: string; readonly seen: ReadonlyMap<NodeId, Seen> }
 )
 
-/** What an outside observer sees of a node; a field that was not observed is absent. */
+/** The observable quorum status of a node; a field that was not observed is absent. */
 export interface Seen {
   readonly members: readonly NodeId[]
   readonly quorate: boolean
@@ -31,11 +31,11 @@ export interface Seen {
   readonly highest?: number
   readonly total?: number
   readonly quorum?: number
-  /** The words of quorumtool. */
+  /** The flags as corosync-quorumtool prints them. */
   readonly flags?: string
 }
 
-/** A run whose rings nobody planned, as the log of each node has it. */
+/** A run whose membership changes were not scripted, given as the log of each node. */
 export interface LoggedRun {
   readonly name: string
   readonly conf: CorosyncConf
@@ -44,7 +44,7 @@ export interface LoggedRun {
     readonly entries: readonly LogEntry[]
     readonly looks: readonly LoggedLook[]
   }[]
-  /** What operators asked for, and when, about: the logs say that somebody did, and not what. */
+  /** The operators' changes with their approximate times. The logs show that a change occurred, but not its values. */
   readonly orders?: readonly Order[]
 }
 
@@ -54,21 +54,21 @@ export interface Order {
   readonly payload: Rec
 }
 
-/** What a client saw on a node, and when: milliseconds since 1970. */
+/** The status that a client observed on a node; `at` is in milliseconds since 1970. */
 export interface LoggedLook {
   readonly at: number
   readonly label: string
   readonly seen: Seen
 }
 
-/** A scenario that is not played, with the reason. */
+/** A scenario that is skipped, with the reason. */
 export interface LeftOut {
   readonly name: string
   readonly leftOut: string
 }
 
 export interface Mismatch {
-  /** From 1, counting what was looked at. */
+  /** The number of the observation, from 1. */
   readonly look: number
   readonly label: string
   readonly node: NodeId
@@ -79,7 +79,7 @@ export interface Mismatch {
 
 const fields = ['members', 'quorate', 'expected', 'highest', 'total', 'quorum', 'flags'] as const
 
-/** Where a node shows something else than was observed. */
+/** Lists the observed fields in which the machine's status differs. */
 export function differences(should: Seen, is: Seen): Pick<Mismatch, 'field' | 'expected' | 'found'>[] {
   return fields
     .filter(field => should[field] !== undefined && show(should[field]) !== show(is[field]))

@@ -8,7 +8,7 @@ import { readLogs, readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
 import type { LeftOut, LoggedRun, Scenario } from './scenario.ts'
 
-/** What corosync-quorumtool said in runs of real corosync, against votequorum over an abstract membership. */
+/** Compares the output of corosync-quorumtool in real runs with the votequorum machine over an abstract membership. */
 export async function quorumTable({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'corosync', 'logs')
   if (!folder || !existsSync(folder)) return skipped('quorum-table', missing(folder))
@@ -17,8 +17,8 @@ export async function quorumTable({ corpus }: SuiteOptions): Promise<SuiteResult
 }
 
 /**
- * The log of every node of those runs, step by step: what votequorum heard goes in, and what it said of itself, the table
- * it counted by, each verdict and what clients saw must come out.
+ * Replays the log of every node of those runs. Given the logged inputs, the machine must reproduce the node's nodeinfo messages, node
+ * tables and quorum notifications, and the status that clients observed.
  */
 export async function quorumLogs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'corosync', 'logs')
@@ -27,7 +27,7 @@ export async function quorumLogs({ corpus }: SuiteOptions): Promise<SuiteResult>
   return playAll('quorum-logs', runs.sort(), name => readLogs(path.join(folder, name)))
 }
 
-/** What corosync-vqsim said of scenarios, against the same: it knows the members and the verdict only. */
+/** Compares recorded runs of corosync-vqsim with the machine. vqsim reports only the members and whether they are quorate. */
 export async function vqsim({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'vqsim')
   if (!folder || !existsSync(folder)) return skipped('vqsim', missing(folder))

@@ -7,17 +7,17 @@ import { decodePayload, latin1 } from '../../../src/formats/totem/payload.ts'
 import { decodeServices } from '../../../src/specs/externs/services.ts'
 import { nothingOpen, type Open, reassemble } from '../wire/reassemble.ts'
 
-/** A ring as a capture shows it: how it was formed, and what its members said on it of synchronisation and votes. */
+/** A ring in a capture: how it formed, and its synchronisation and votequorum messages. */
 export interface WireRing {
   readonly rep: NodeId
   readonly seq: number
-  /** When it was first seen, in milliseconds since 1970; of some there is no packet, and they are known by name only. */
+  /** The time of its first packet, in milliseconds since 1970; `undefined` if the ring is only named in packets of other rings. */
   readonly at: number | undefined
-  /** Ascending; of a ring of one no token is seen. */
+  /** The members in ascending order. A ring without a captured commit token is taken to be a singleton. */
   readonly members: readonly NodeId[]
-  /** By member, the ring that it came from, as far as the ring's tokens say. */
+  /** The previous ring of each member, as far as the commit tokens give it. */
   readonly old: ReadonlyMap<NodeId, RingName>
-  /** In the ring's order. */
+  /** The messages in the ring's total order. */
   readonly said: readonly WireMessage[]
 }
 
@@ -33,10 +33,10 @@ export interface WireMessage {
   readonly payload: Rec & Named
 }
 
-/** Payloads that say how services synchronise, and what votequorum says. */
+/** The kinds of synchronisation and votequorum messages. */
 const heard = ['ServiceBuild', 'Barrier', 'NodeInfo', 'Reconfigure']
 
-/** The rings of a capture, by their sequence numbers. A multicast that was sent again counts where it was first seen. */
+/** Returns the rings of a capture, sorted by sequence number. Only the first copy of a retransmitted multicast counts. */
 export function wireRings(datagrams: Iterable<Datagram | CaptureFault>): WireRing[] {
   const reader = new Reader()
   for (const datagram of datagrams) if ('payload' in datagram) reader.take(datagram)
@@ -102,7 +102,7 @@ class Reader {
   }
 }
 
-/** Which ring a service build is about. */
+/** Returns the ring that a service build names. */
 export function ringOf(payload: Named): RingName {
   return (payload as Named & { readonly ring: RingName }).ring
 }

@@ -7,16 +7,16 @@ import { packageRoot } from '../../../src/specs/load.ts'
 
 export interface Started {
   readonly child: ChildProcess
-  /** Waits until its output from now on has this text; rejects if it ends before. */
+  /** Waits until the output from now on contains this text; rejects if the process exits first. */
   readonly says: (text: string) => Promise<void>
-  /** All its output; rejects if it ends with another code. */
+  /** Waits for the exit and returns all output; rejects if the exit code differs. */
   readonly ends: (code: number | null) => Promise<string>
 }
 
 /** Milliseconds after which a process counts as hanging. */
 const timeout = 180_000
 
-/** An author's folder outside the checkout, which reaches the package by its exports alone. */
+/** A temporary project outside the checkout, which can use the package only through its exports. */
 export class Folder {
   readonly #path = mkdtempSync(path.join(tmpdir(), 'muster-runtime-'))
   readonly #children: ChildProcess[] = []

@@ -7,7 +7,7 @@ import { packageRoot } from '../../../src/specs/load.ts'
 import type { SuiteResult } from '../suite.ts'
 import { Folder } from './folder.ts'
 
-/** The examples of the page of `muster-ha/runtime`, compiled and run, and what only real processes show. */
+/** Compiles and runs the manual's examples for `muster-ha/runtime`, and tests behaviour that needs real processes. */
 export async function runtime(): Promise<SuiteResult> {
   const scenes = { commands, library, finding, silence, quorum }
   const failures = []
@@ -34,13 +34,13 @@ function commandsOf(block = ''): string[] {
   return [...block.matchAll(/^\$ .*npx muster (.*?)(?: &)?$/gm)].map(found => found[1] ?? '')
 }
 
-/** The usual ports may be somebody else's. */
+/** Returns an `--address` option with free ports, since the default ports may be in use. */
 async function elsewhere(nodes: number): Promise<string> {
   const pairs = Object.entries(await freeAddresses(nodes)).map(pair => pair.join('='))
   return `--address ${pairs.join()}`
 }
 
-/** What the types of the generated machines have to refuse. */
+/** Code that the types of the generated machines must reject. */
 const mistyped = `import type { App } from 'muster-ha/runtime'
 import type { model } from './app.js'
 import { Server } from './gen/counter.js'
@@ -77,7 +77,7 @@ async function commands(folder: Folder): Promise<void> {
   assert.match(await folder.muster(judge).ends(0), /^accepted: \d+ events of 2 nodes/)
 }
 
-/** The server is killed again and again, and no number comes twice. */
+/** The server is killed repeatedly, and no number may be issued twice. */
 async function library(folder: Folder): Promise<void> {
   await compile(folder)
   await folder.node('simulate.js').ends(0)
@@ -106,7 +106,7 @@ async function finding(folder: Folder): Promise<void> {
   assert.match(await folder.muster('conform found.jsonl').ends(1), /unique/)
 }
 
-/** A peer that hangs closes no connection. */
+/** A hung peer closes no connection, but must still be detected. */
 async function silence(folder: Folder): Promise<void> {
   folder.write('spec/feed.mu', readFileSync(path.join(spec, 'feed.mu'), 'utf8'))
   folder.write('externs.js', 'export const externs = { shout: body => body.toUpperCase() }')
@@ -136,7 +136,7 @@ model Members {
   world { links datagram, lossy }
 }`
 
-/** Two of three nodes, with the library's ring and quorum under a machine that has a message of its own. */
+/** Runs two of three nodes, with a user's machine and message on top of the library's ring and quorum. */
 async function quorum(folder: Folder): Promise<void> {
   folder.write('spec/members.mu', overQuorum)
   const addresses = await elsewhere(3)

@@ -1,7 +1,7 @@
 /** An example of conformance/examples/algorithms in Promela: one `d_step` for each action, so the state graph is the same. */
 export interface Twin {
   readonly promela: string
-  /** SPIN has one initial state. Where the example has several, they are the successors of one more. */
+  /** SPIN has one initial state. If the example has several, they are the successors of one extra state. */
   readonly extraStates: 0 | 1
 }
 
@@ -83,7 +83,7 @@ ${all.flatMap(p => others(all, p).map(q => `chan link${p}${q} = [3] of { byte };
   return system(variables, actions, `${all.map(p => `inside[${p}]`).join(' + ')} <= 1`)
 }
 
-/** One process that takes any enabled action, and may end wherever there is none. */
+/** Builds one process that takes any enabled action. A state without one is a valid end state. */
 function system(variables: string, actions: readonly string[], invariant: string): string {
   const steps = actions.map(action => `  :: d_step { ${action}; assert(${invariant}) }`)
   return `${variables}\nactive proctype System() {\nend:\n  do\n${steps.join('\n')}\n  od\n}\n`

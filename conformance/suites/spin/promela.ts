@@ -3,7 +3,7 @@
  * graph is that of the models in spec/models/reference and its counts can be compared one to one.
  */
 
-/** Two-phase commit with so many resource managers: messages are never taken away. */
+/** Two-phase commit with `resources` resource managers. Messages are never removed from the network. */
 export function twoPhase(resources: number): string {
   const all = range(resources)
   const some = (state: number) => all.map(i => `rs[${i}]==${state}`).join(' || ')
@@ -31,7 +31,7 @@ export interface RaftSize {
   readonly duplicates: number
 }
 
-/** Raft's leader election over a network that loses any message, and delivers so many of them twice. */
+/** Raft's leader election over a network that may lose any message, and delivers up to `duplicates` messages twice. */
 export function raft({ nodes, terms, reboots, duplicates }: RaftSize): string {
   const all = range(nodes)
   const links = all.flatMap(from => all.filter(to => to !== from).map(to => ({ from, to })))

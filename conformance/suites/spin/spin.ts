@@ -4,17 +4,17 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { type Timed, timed } from './timed.ts'
 
-/** What SPIN's verifier found out of a model, exhaustively and exactly. */
+/** The result of an exhaustive, exact search by SPIN's verifier. */
 export interface SpinRun {
   readonly distinct: number
   readonly transitions: number
   readonly errors: number
-  /** Of the verifier alone: neither its generation nor its compilation. */
+  /** The CPU time of the search, excluding generation and compilation. */
   readonly cpuSeconds: number
   readonly bytes: number
 }
 
-/** A verifier, compiled; to be run as often as wanted. */
+/** A compiled verifier, which can be run repeatedly. */
 export interface Verifier {
   /** CPU seconds of `spin -a` and gcc. */
   readonly compileSeconds: number
@@ -22,7 +22,7 @@ export interface Verifier {
   readonly remove: () => void
 }
 
-/** Whether what is needed is there; else what is missing. */
+/** Returns which tool is missing, or `undefined` if SPIN can be run. */
 export function missingForSpin(): string | undefined {
   for (const [tool, flag] of [
     ['spin', '-V'],

@@ -14,10 +14,10 @@ export const references: Readonly<Record<string, string>> = {
   Raft3211: raft({ nodes: 3, terms: 2, reboots: 1, duplicates: 1 }),
   Raft3300: raft({ nodes: 3, terms: 3, reboots: 0, duplicates: 0 }),
 }
-/** Takes SPIN gigabytes and a minute: for the bench. */
+/** SPIN needs gigabytes and a minute for this model, so only the benchmark runs it. */
 const large = 'Raft3300'
 
-/** SPIN finds as many distinct states as the explorer does, and nothing wrong in them. */
+/** Tests that SPIN finds as many distinct states as the explorer, and that neither finds a violation. */
 export async function spin(): Promise<SuiteResult> {
   const suite = 'spin'
   const missing = missingForSpin()

@@ -4,7 +4,7 @@ import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { plain } from '../../../src/report/check-text.ts'
 import type { Played } from './played.ts'
 
-/** By the number of a published case: all properties that it violates, and what its owner has to find in the output. */
+/** By the number of a published case: all properties that it violates, and a pattern that the output must match. */
 const answers: Readonly<Record<string, readonly [string, RegExp]>> = {
   '01': ['runsOnce together', /colocate ip-virtual with the promoted pgsqld-clone/],
   '02': ['fenced', /there is no fence device/],
@@ -35,7 +35,7 @@ const answers: Readonly<Record<string, readonly [string, RegExp]>> = {
   '42': ['settles staysPut', / holds .*\(checked\): set resource-stickiness/],
 }
 
-/** Whether a published configuration gets its answer, and no other. */
+/** Checks that a published configuration violates exactly the expected properties, and gets the expected advice. */
 export async function answered(file: string, text: string): Promise<Played> {
   const name = `${file}, answer`
   const answer = answers[file.slice(0, 2)]

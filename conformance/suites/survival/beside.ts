@@ -15,7 +15,7 @@ import { rec } from '../../../src/core/value.ts'
 import type { Played } from './played.ts'
 import { placesIn, Simulated, subjectOf } from './simulated.ts'
 
-/** Where everything is with all nodes, and after faults and their ends: by Muster, and by crm_simulate. */
+/** Compares Muster's resource placement with crm_simulate's: with all nodes online, after faults, and after recovery from them. */
 export function besideSimulation(name: string, text: string): Played {
   const subject = subjectOf(text)
   const scope = scopeOf(subject.document, subject.input)
@@ -44,10 +44,10 @@ export function besideSimulation(name: string, text: string): Played {
   }
 }
 
-/** The loss of each node, one standby, and their ends; one resource that cannot start any more. */
+/** Returns event sequences: the loss and return of each node, one standby and its end, and one resource that fails to start. */
 function schedulesFrom({ at, survey }: Scene, { failing, devices, start }: Scope): readonly (readonly Event[])[] {
   const faults = faultsAt(at, survey, survey.available, failing, devices).items
-  // Agents ask to be promoted when they start, and a simulation runs none.
+  // Agents set promotion scores when they start, but crm_simulate runs no agents, so recovery is not compared for promotable clones.
   const length = survey.services.values.some(one => one.promotable) ? 1 : 2
   if (length === 1 && !start.cib.nodes.items.every(isUp)) return []
   const ended = (fault: Event & { host: number }, kind: 'NodeBack' | 'StandbyOver') =>

@@ -1,4 +1,4 @@
-/** One scenario of the suite; `lines` are its differences. */
+/** The result of one scenario; `lines` are its differences. */
 export interface Played {
   readonly name: string
   readonly looks: number

@@ -50,8 +50,8 @@ const cluster: fc.Arbitrary<Parts> = fc.record({
 })
 
 /**
- * Random clusters, searched with and without the reductions: both have to find the same violations with as many faults. Moves and
- * restarts of healthy resources are not compared: they go by ties, which the reductions do not keep.
+ * Searches random clusters with and without reductions. Both must find the same violations after the same number of faults. Moves and
+ * restarts of healthy resources are not compared, since they depend on tie-breaking, which the reductions do not preserve.
  */
 export async function reductions(count: number, faults: number): Promise<readonly Played[]> {
   const all: Played[] = []
@@ -62,7 +62,7 @@ export async function reductions(count: number, faults: number): Promise<readonl
   return all
 }
 
-/** What a resource on the clone `disks` has of its own; `NAME` stands for its name. */
+/** The settings and constraints of a resource that depends on the clone `disks`; `NAME` stands for its name. */
 const variant = fc.record({
   meta: fc.constantFrom({}, {}, { 'migration-threshold': '1' }, { 'failure-timeout': '60s' }),
   tie: fc.constantFrom(
@@ -82,7 +82,7 @@ const variant = fc.record({
     .map(([on, by]) => [...on].map(node => location(`NAME-${node}`, 'NAME', node, by)).join('')),
 })
 
-/** Four or five resources of few variants on one clone: each is a part with a copy of the clone, and some are alike. */
+/** Four or five resources of few variants on one clone. Each is searched as a part with a copy of the clone, and some parts are equal. */
 const clusterOnClone: fc.Arbitrary<Parts> = fc
   .record({
     variants: fc.tuple(variant, variant),
@@ -92,7 +92,7 @@ const clusterOnClone: fc.Arbitrary<Parts> = fc
     stickiness: fc.constantFrom('1', '100'),
   })
   .map(({ variants, picks, base, interleave, stickiness }) => {
-    // Only a part without violations stands for others, so the first has no location.
+    // Only a part without violations represents equal parts, so the first has no location constraint.
     const chosen = [{ ...variants[0], place: '' }, ...picks.map(pick => variants[pick])]
     const all = chosen.map((one, i) => ({ name: `web${i}`, ...one }))
     return {
@@ -103,7 +103,7 @@ const clusterOnClone: fc.Arbitrary<Parts> = fc
     }
   })
 
-/** The same for copies of a clone and for skipped like parts. Here the verdict of the whole check has to be equal, too. */
+/** Like `reductions`, for the copying of clones and the skipping of equal parts. The overall verdicts must be equal too. */
 export async function reductionsOnClone(count: number, faults: number): Promise<readonly Played[]> {
   const all: Played[] = []
   for (const [i, parts] of fc.sample(clusterOnClone, { seed: faults, numRuns: count }).entries()) {

@@ -7,10 +7,10 @@ import { Subject } from '../../../src/advise/cib/subject.ts'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { documentOf } from '../../../src/policy/document.ts'
 
-/** As many transitions as a cluster of these sizes needs to come to rest. */
+/** The number of transitions that clusters of these sizes need to become idle. */
 const rounds = 3
 
-/** Lets crm_simulate carry out what Pacemaker decides. */
+/** A CIB file on which crm_simulate executes Pacemaker's transitions. */
 export class Simulated {
   readonly #file: string
 
@@ -55,7 +55,7 @@ export class Simulated {
     return this.change()
   }
 
-  /** A node that died knows nothing of its former life; the simulation would keep it. */
+  /** Deletes a node's status. A crashed node loses its operation history, but crm_simulate would keep it. */
   forget(node: string): this {
     const state = new RegExp(`<node_state [^>]*uname="${node}"[^>]*?(?:/>|>[\\s\\S]*?</node_state>)`)
     writeFileSync(this.#file, this.text.replace(state, ''))
@@ -63,7 +63,7 @@ export class Simulated {
   }
 }
 
-/** Where each resource runs by what a CIB records. */
+/** Returns where each resource runs according to the CIB's status. */
 export function placesIn(text: string): Placements {
   const subject = subjectOf(text)
   return placementsByResource(planOf(subject.input.cib).survey, subject)

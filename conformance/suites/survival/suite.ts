@@ -9,8 +9,8 @@ import { reductions, reductionsOnClone } from './reductions.ts'
 const suite = 'survival'
 
 /**
- * `muster check CIB.xml` on configurations that people published, which are no part of Muster: its answers, and its places beside
- * those of crm_simulate. And its reductions beside the whole search; MUSTER_ROUNDS says on how many clusters.
+ * Tests `muster check CIB.xml` on published third-party configurations: its findings, and its placements against crm_simulate's. It also
+ * compares the reduced search with the full one, on a number of random clusters that MUSTER_ROUNDS sets.
  */
 export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'cibs-as-published')

@@ -6,24 +6,24 @@ import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { exploreModel } from '../../../src/search/explore-models.ts'
 import { patience, type TlcRun, tlc } from './tlc.ts'
 
-/** What came of one model in both; `lines` are the differences. */
+/** The result of checking one model with Muster and TLC; `lines` are the differences. */
 export interface Comparison {
   readonly model: string
   readonly distinct: number
   readonly theirs: number
   readonly looks: number
   readonly lines: readonly string[]
-  /** Properties that the module does not have, each with the reason. */
+  /** The properties that TLC did not check, each with the reason. */
   readonly unasked: readonly string[]
 }
 
-/** Both sides of a comparison, however they were come by. */
+/** Looks up a linked machine by name. */
 export type Machines = (name: string) => AnyMachine
 
 /**
- * Explores a model with Muster and with TLC, and compares: the verdict and the shortest way to a violation; the number
- * of distinct states and the depth of the whole graph, violations or not; whether each `sometimes` is ever seen.
- * `undefined` when Muster meets `most` states first.
+ * Checks a model with Muster and with TLC. It compares the verdict and the length of the shortest counterexample; the number of distinct
+ * states and the depth of the full state graph; and whether each `sometimes` property is reachable. The model is left out if TLA+ cannot
+ * express it, if it has more than `most` states, or if TLC times out.
  */
 export async function compareModel(
   model: TModel,
@@ -44,7 +44,7 @@ export async function compareModel(
   if (extern) return { leftOut: `not in TLA+: ${extern[0]}` }
   const counted = theirs.violated ? run([], true) : theirs
   if (theirs.late || counted.late) return { leftOut: `TLC did not end within ${patience} s` }
-  // What a monitor asserts, and breaches, end Muster's search in any case: then there is no whole graph to compare.
+  // A monitor's failed assertion or a runtime error in the spec always ends Muster's search, leaving no full graph to compare.
   const complete = whole.findings.length === 0
   const asked = complete ? [...module.never].map(([name, never]) => ({ name, run: run([never], true) })) : []
   const seen = asked.filter(one => !one.run.late)
@@ -67,7 +67,7 @@ function only(model: TModel, temporal: readonly string[]): TModel {
   return { ...model, properties: model.properties.filter(one => temporal.includes(one.temporal)) }
 }
 
-/** TLC ends at the first violation; Muster with the level it is on, and all that is violated there. */
+/** TLC stops at the first violation, whereas Muster finishes the current level and reports all violations on it. */
 function verdicts(ours: Report, theirs: TlcRun, module: TlaModule): string[] {
   if (theirs.error !== undefined) {
     if (ours.findings.some(one => one.property === 'breach' || one.property === 'unhandled')) return []

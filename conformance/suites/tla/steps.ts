@@ -8,16 +8,16 @@ import { interpretMachine } from '../../../src/lang/interpret/machine.ts'
 import type { TMachine, TProgram } from '../../../src/lang/typed.ts'
 import { tlc } from './tlc.ts'
 
-/** Random steps of one machine, judged by TLC. */
+/** The result of checking random steps of one machine with TLC. */
 export interface StepsJudged {
   readonly kept: number
-  /** The first step that comes to something else there, as it was assumed; or whatever else TLC says. */
+  /** The `ASSUME` of the first step whose result differs in TLC, or any other error of TLC. */
   readonly error?: string
-  /** Why the machine cannot be said in TLA+. */
+  /** The reason why the machine cannot be translated to TLA+. */
   readonly refused?: string
 }
 
-/** The text that uses all of the language, without what TLA+ cannot say: floats, and an order of texts. */
+/** The spec that uses the whole language, without the features that TLA+ lacks: floats, and the ordering of strings. */
 export const sayable = [
   ['half: float32', 'half: int'],
   ['floats(a: float32): float32 = (a + 0.5) * 2.0 - a / 3.0', 'floats(a: int): int = (a + 5) * 2 - a div 3'],
@@ -77,7 +77,7 @@ function walk(machine: AnyMachine): fc.Arbitrary<Walk> {
   }))
 }
 
-/** The steps of a walk up to the first breach. Timers that do not run are not fired in any world. */
+/** Returns the steps of a walk up to the first runtime error. Timers that are not armed are skipped, since no world fires them. */
 function stepsOf(machine: AnyMachine, { self, given, state, inputs }: Walk): StepCase[] {
   const made = machine.configure(self, given)
   if ('refused' in made) return []
@@ -92,7 +92,7 @@ function stepsOf(machine: AnyMachine, { self, given, state, inputs }: Walk): Ste
       before = step.state
     }
   } catch (error) {
-    // What lies outside of the machine may refuse what no other machine would hand it, a body of another service's for example.
+    // An extern function may throw on input that no real machine would produce, such as a message body of another service.
     if (!(error instanceof Breach || error instanceof TypeError)) throw error
   }
   return found
@@ -102,7 +102,7 @@ function tamedInputs(inputs: readonly Input[]): Input[] {
   return inputs.map(input => tamed(input) as Input)
 }
 
-/** The same value with numbers far from TLC's limits and texts in plain letters. */
+/** Replaces large numbers, which TLC cannot represent, and strings that are not printable ASCII. */
 function tamed(value: unknown): unknown {
   if (typeof value === 'number') return Math.abs(value) > 10_000 ? Math.abs(value) % 7 : value
   if (typeof value === 'string') return /[^\x20-\x7e]/.test(value) ? 'z' : value
@@ -117,7 +117,7 @@ function tamedFields(of: object): object {
   return Object.fromEntries(Object.entries(of).map(([name, value]) => [name, tamed(value)]))
 }
 
-/** What a step came to may have grown beyond TLC's numbers. */
+/** Excludes steps whose resulting state has numbers near the limit of TLC's integers. */
 function isSmall({ step }: StepCase): boolean {
   return !/\d{9}/.test(key(step.state))
 }

@@ -6,19 +6,19 @@ import { judgeSteps, sayable } from './steps.ts'
 import { missingForTlc } from './tlc.ts'
 import { variants } from './variants.ts'
 
-/** More states than this take TLC minutes; of the models that have more, smaller variants are compared. */
+/** TLC needs minutes for more states than this, so larger models are compared through smaller variants. */
 const most = Number(process.env.MUSTER_TLC_STATES ?? 80_000)
-/** Models of these names alone, as a regular expression; all machines are stepped in any case. */
+/** A regular expression that selects models by name. The steps of all machines are checked regardless. */
 const only = new RegExp(process.env.MUSTER_TLC_MODELS ?? '')
-/** Random walks of each machine, always the same. */
+/** The seed and number of the random walks of each machine. */
 const walks = { seed: 7, count: 150 }
 
 type Failure = SuiteResult['failures'][number]
 type LeftOut = SuiteResult['leftOut'][number]
 
 /**
- * TLC finds as many states as Muster in every untimed model of some size, and comes to the same verdict; and each machine
- * takes the same steps in TLA+ as in the interpreter.
+ * Tests the TLA+ translation. TLC must find the same number of states and the same verdict as Muster in every untimed model that is small
+ * enough, and each machine must take the same steps in TLA+ as in the interpreter.
  */
 export async function tla(): Promise<SuiteResult> {
   const suite = 'tla'

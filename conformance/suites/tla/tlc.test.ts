@@ -7,13 +7,13 @@ ${rest}
 1146 states generated, 288 distinct states found, 0 states left on queue.
 `
 
-describe("what TLC's output says", () => {
+describe('parsing the output of TLC', () => {
   test('a complete search has its totals and its depth', () => {
     const text = `${end('Model checking completed. No error has been found.')}The depth of the complete state graph search is 11.`
     expect(read(text)).toEqual({ distinct: 288, generated: 1146, depth: 11 })
   })
 
-  test('a violation has its invariant and as many steps as states but the first', () => {
+  test('a violation has its invariant and one step fewer than it has states', () => {
     const text = end('Error: Invariant safe is violated.\nState 1: <Initial predicate>\nState 2: <Deliver line 3>\n')
     expect(read(text)).toMatchObject({ violated: { invariant: 'safe', steps: 1 }, depth: undefined })
   })
@@ -28,7 +28,7 @@ describe("what TLC's output says", () => {
     expect(read('Error: The invariant of safe is equal to FALSE').violated).toEqual({ invariant: 'safe', steps: 0 })
   })
 
-  test('anything else that ends it is an error, also when Java never came to TLC', () => {
+  test('any other failure is an error, also when Java cannot start TLC', () => {
     expect(read(end('Error: Attempted to apply function')).error).toMatch(/^Attempted to apply function/)
     expect(read('Could not find or load main class tlc2.TLC').error).toMatch(/main class/)
   })

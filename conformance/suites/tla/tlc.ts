@@ -3,17 +3,17 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 
-/** What TLC found. */
+/** The result of one run of TLC. */
 export interface TlcRun {
   readonly distinct: number
   readonly generated: number
-  /** Of the complete search; absent when it ended before. */
+  /** The depth of the complete search; `undefined` if the search ended early. */
   readonly depth: number | undefined
   /** The invariant that is violated, and how many steps lead there. */
   readonly violated?: { readonly invariant: string; readonly steps: number }
-  /** Anything else that ended it, in TLC's words: the module's own mistake, or a breach. */
+  /** TLC's message for any other failure: an error in the module, or a runtime error in the spec. */
   readonly error?: string
-  /** It had not ended when its time was over. */
+  /** TLC was stopped at the time limit. */
   readonly late?: true
 }
 
@@ -33,7 +33,7 @@ export function tlc(name: string, module: string, config: string): TlcRun {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-tlc-'))
   writeFileSync(path.join(folder, `${name}.tla`), module)
   writeFileSync(path.join(folder, `${name}.cfg`), config)
-  // As many threads of Java's own as there are workers: one. TLC evaluates recursively, and a step of the view filter is deep.
+  // The serial collector keeps Java to one thread. TLC evaluates recursively, and a step of the view filter needs a deep stack.
   const java = ['-XX:+UseSerialGC', '-Xss64m', '-cp', process.env.TLA2TOOLS ?? '', 'tlc2.TLC']
   const options = ['-workers', '1', '-noGenerateSpecTE', '-metadir', path.join(folder, 'states')]
   const { stdout, stderr, error } = spawnSync('java', [...java, ...options, `${name}.tla`], {
@@ -44,13 +44,12 @@ export function tlc(name: string, module: string, config: string): TlcRun {
   return { ...read(`${stdout}${stderr}`), ...(late && { late }) }
 }
 
-/** What TLC's output says. */
 export function read(text: string): TlcRun {
   const number = (pattern: RegExp) => {
     const found = pattern.exec(text)?.[1]
     return found === undefined ? undefined : Number(found)
   }
-  // The last of these lines is the end's; those before tell of progress.
+  // The last of these lines has the totals; earlier ones report progress.
   const totals = [...text.matchAll(/(\d+) states generated, (\d+) distinct states found/g)].at(-1)
   const run = {
     distinct: Number(totals?.[2] ?? 0),

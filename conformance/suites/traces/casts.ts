@@ -9,14 +9,14 @@ import { clusterOf } from '../../../src/runtime/resources/cluster.ts'
 import type { Sim } from '../../../src/simulate/sim.ts'
 import { controllerMachines, corosyncMachines, parentMachines, satelliteMachines } from '../../../src/specs/stacks.ts'
 
-/** Who takes part in a rehearsal, and what the world around them does. */
+/** The stacks of the nodes in a simulated run, and their environment. */
 export interface Cast {
   readonly stackOf: (node: NodeId) => { readonly name: string; readonly machines: readonly string[] }
-  /** By machine, in addition to those of a ring. */
+  /** The configuration of each machine, in addition to those of the ring. */
   readonly configs: (nodes: readonly NodeId[]) => Readonly<Record<string, MachineConfig>>
-  /** Answers what leaves a node. */
+  /** Simulates the environment's response to a node's step. */
   readonly answers?: (sim: Sim, node: NodeId, step: NodeStep) => void
-  /** Nodes of a ring; the others are beyond it. */
+  /** The number of nodes that form the ring; by default, all. */
   readonly ring?: number
 }
 
@@ -102,7 +102,7 @@ export const tickets: Cast = {
   }),
 }
 
-/** Two parents, and a satellite as node 3. Connections keep the order; whoever ends one says so. */
+/** Two parents, and a satellite as node 3. Connections are FIFO, and the scenario must signal the loss of one. */
 export const satellites: Cast = {
   stackOf: node =>
     node > 2

@@ -34,7 +34,7 @@ function judge(lines: readonly string[]) {
 }
 
 describe('the recordings', () => {
-  it.each(recordings.map(one => [one.name, one] as const))('%s is judged as its name says', (_, recording) => {
+  it.each(recordings.map(one => [one.name, one] as const))('%s gets the verdict in its name', (_, recording) => {
     expect(judge(linesOf(recording, machineOf)).judgement).toBe(recording.judgement)
   })
 
@@ -60,7 +60,7 @@ describe('the recordings', () => {
     expect(linesOf(first, machineOf)).toEqual(linesOf(first, machineOf))
   })
 
-  it('of rough networks, with losses, doublings and crashes, are accepted whatever the seed', () => {
+  it('of rough networks, with losses, duplicates and crashes, are accepted whatever the seed', () => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 100, max: 3000 }), fc.boolean(), (seed, at, within) => {
         const crash = { at, kind: within ? ('crashWithin' as const) : ('crash' as const), node: 2 }
@@ -79,7 +79,7 @@ describe('the recordings', () => {
     )
   })
 
-  it('with any one value changed are never accepted, and never break the judge', () => {
+  it('with any one value changed are never accepted, and never crash the checker', () => {
     const lines = linesOf(recordings[0] as Recording, machineOf)
     fc.assert(
       fc.property(fc.nat(), fc.array(fc.nat(20), { minLength: 1, maxLength: 8 }), fc.jsonValue(), (nth, way, json) => {
@@ -87,8 +87,8 @@ describe('the recordings', () => {
         const event = JSON.parse(lines[at] as string) as Forged
         const names: string[] = []
         const broken = replaceAt(event, way, json, names)
-        // Nothing else is said by these, or the same by another value (an option that is off, or not given); all the rest
-        // has to be as it was.
+        // These fields affect nothing else, or have equivalent values (an option that is off, or absent). A change to any other field
+        // must be detected.
         fc.pre(!untold.some(name => names.includes(name)))
         fc.pre(JSON.stringify(broken) !== JSON.stringify(event))
         const judgement = judge(lines.with(at, JSON.stringify(broken)))

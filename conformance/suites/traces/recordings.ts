@@ -7,18 +7,18 @@ import type { Judgement } from '../../checker/traces/judgement.ts'
 import { resources, satellites, tickets } from './casts.ts'
 import { boots, type Rehearsal, rehearse, stops } from './rehearse.ts'
 
-/** A trace that is kept in traces/, and how it comes about. */
+/** A trace that is stored in traces/, and how it is generated. */
 export interface Recording {
   readonly name: string
   readonly judgement: Judgement['judgement']
   readonly rehearsal: Rehearsal
-  /** What somebody did to the trace afterwards, event by event; the first change that is made ends it. */
+  /** Tampers with an event and returns whether it did. It is called for each event until it returns true. */
   readonly forge?: (event: Forged) => boolean
-  /** What became of the header. */
+  /** Rewrites the header line. */
   readonly header?: (line: string) => string
 }
 
-/** An event that may be written to; its values are plain JSON. */
+/** A mutable event whose values are plain JSON. */
 // biome-ignore lint/suspicious/noExplicitAny: a forger knows the line, not its types
 export type Forged = { -readonly [K in keyof Event]: any }
 
@@ -26,7 +26,7 @@ type Machines = (name: string) => AnyMachine
 
 const three = { nodes: 3, seed: 1 }
 
-/** The kept traces. `npm run conformance -- --record` writes them anew after a spec has changed. */
+/** The stored traces. `npm run conformance -- --record` regenerates them after a spec has changed. */
 export const recordings: readonly Recording[] = [
   {
     name: 'boot',
@@ -79,7 +79,7 @@ export const recordings: readonly Recording[] = [
     },
   },
   {
-    // The node with the resource dies: it is fenced, and another one runs it.
+    // The node that runs the resource crashes and is fenced, and another node starts the resource.
     name: 'resource-moves',
     judgement: 'accepted',
     rehearsal: {
@@ -88,7 +88,7 @@ export const recordings: readonly Recording[] = [
     },
   },
   {
-    // Without fencing a node that is cut off still runs what another one starts.
+    // Without fencing, an isolated node still runs the resource when another node starts it.
     name: 'resource-runs-twice',
     judgement: 'rejected',
     rehearsal: {
@@ -111,7 +111,7 @@ export const recordings: readonly Recording[] = [
     },
   },
   {
-    // Its parent dies, and the other one adopts the satellite, node 3.
+    // The parent of the satellite, node 3, crashes, and the other parent adopts it.
     name: 'satellite-adopted',
     judgement: 'accepted',
     rehearsal: {
@@ -165,7 +165,7 @@ export function linesOf({ rehearsal, forge, header }: Recording, machineOf: Mach
   })
 }
 
-/** Writes all recordings into a folder; traces that are none of them any more are removed. Gives the names. */
+/** Writes all recordings to a folder, removes obsolete traces from it, and returns the file names. */
 export function record(folder: string, machineOf: Machines): string[] {
   mkdirSync(folder, { recursive: true })
   const files = recordings.map(recording => ({

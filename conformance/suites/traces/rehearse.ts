@@ -5,20 +5,20 @@ import { createSim, type Sim } from '../../../src/simulate/sim.ts'
 import { calmLinks, type Links } from '../../../src/simulate/sim-net.ts'
 import { type Cast, ring } from './casts.ts'
 
-/** A run of whole nodes on simulated clocks, disks and networks, to be recorded. Equal plans, equal traces. */
+/** The plan of a run on simulated clocks, disks and networks. Equal plans produce equal traces. */
 export interface Rehearsal {
-  /** Nodes of a ring without it. */
+  /** By default the nodes form a plain ring. */
   readonly cast?: () => Cast
   readonly nodes: number
   readonly seed: number
-  /** Without them messages take a millisecond each and none is lost. */
+  /** By default each message takes a millisecond and none is lost. */
   readonly links?: Links
-  /** Of Votequorum, besides one vote for each node. */
+  /** Votequorum's options, in addition to one vote for each node. */
   readonly options?: MachineConfig
   readonly acts: readonly Act[]
 }
 
-/** What happens, at this time in milliseconds. */
+/** An action, with its time in milliseconds. */
 export type Act = { readonly at: number } & (
   | { readonly kind: 'start' | 'crash' | 'crashWithin' | 'stop'; readonly node: NodeId }
   | { readonly kind: 'split'; readonly groups: readonly (readonly NodeId[])[] }
@@ -26,7 +26,7 @@ export type Act = { readonly at: number } & (
   | { readonly kind: 'tell'; readonly node: NodeId; readonly signal: Named }
 )
 
-/** The lines of all traces in the order in which they were written, each with its node. */
+/** Runs the plan, and returns the trace lines of all nodes in the order in which they were written. */
 export function rehearse(
   machineOf: (name: string) => AnyMachine,
   { cast = () => ring, nodes, seed, links = calmLinks, options = {}, acts }: Rehearsal,
@@ -35,7 +35,7 @@ export function rehearse(
   const played = cast()
   const inRing = ids.slice(0, played.ring)
   const configs = {
-    // A token that is held early, and lost soon, keeps recordings short.
+    // Holding the token early and timing it out soon keeps recordings short.
     Evs: { peers: setOf(inRing), token: 400, tokenRetransmit: 95, hold: 75, consensus: 480, seqnoUnchanged: 3 },
     Totempg: { wire: false },
     Votequorum: { speaking: 'Synchronised', votes: mapOf(inRing.map(id => [id, 1] as const)), ...options },
@@ -84,7 +84,7 @@ export function rehearse(
   return lines
 }
 
-/** `start` of each node a few milliseconds after the one before. */
+/** Starts the nodes 3 ms apart. */
 export function boots(at: number, ...nodes: readonly NodeId[]): Act[] {
   return nodes.map((node, i) => ({ at: at + 3 * i, kind: 'start', node }))
 }

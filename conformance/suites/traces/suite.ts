@@ -11,7 +11,7 @@ import { recordedBy } from '../../checker/traces/recorded-by.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { record } from './recordings.ts'
 
-/** Every trace in traces/ is judged as its name says: `<scenario>.<judgement>.jsonl`. */
+/** Tests that every trace in traces/ gets the verdict in its name: `<scenario>.<verdict>.jsonl`. */
 export async function traces(): Promise<SuiteResult> {
   const suite = 'traces'
   const folder = path.join(packageRoot(), 'traces')
@@ -48,7 +48,7 @@ export async function traces(): Promise<SuiteResult> {
   }
 }
 
-/** What earlier releases recorded is packed, and is never recorded anew. */
+/** Checks one trace. Gzipped traces come from earlier releases, and are never regenerated. */
 async function judge(file: string): Promise<Judgement> {
   if (!file.endsWith('.gz')) return conform([file], await lawsOf(await shipped()))
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-earlier-'))
@@ -61,7 +61,7 @@ async function judge(file: string): Promise<Judgement> {
   }
 }
 
-/** Plays the recordings anew and writes them to traces/. */
+/** Regenerates the recordings in traces/. */
 export async function recordTraces(): Promise<string[]> {
   const machineOf = await linkMachines(await shipped())
   return record(path.join(packageRoot(), 'traces'), machineOf)

@@ -12,7 +12,7 @@ export interface Page {
   readonly attribute: (selector: string, name: string) => Promise<string | null>
   readonly evaluate: (expression: string) => Promise<unknown>
   readonly screenshot: (file: string) => Promise<unknown>
-  /** The step of the address. */
+  /** Returns the selected step, from the page's URL. */
   readonly chosen: () => Promise<string>
   readonly resize: (width: number) => Promise<void>
   readonly close: () => Promise<void>

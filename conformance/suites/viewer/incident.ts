@@ -6,7 +6,7 @@ import type { Page, Same } from './browser.ts'
 
 const markup = '<b id="hostile">x</b><script>window.hostile=1</script>'
 
-/** What `muster show` makes of a tarball with a recorded power loss, after 1,500 other events and one with markup. */
+/** Runs `muster show` on a tarball with a recorded power loss, 1,500 earlier events and one with markup. Returns the page's path. */
 export function incidentPage(folder: string): string {
   cpSync(path.join(packageRoot(), 'conformance/examples/incidents/power-loss'), path.join(folder, 'report'), {
     recursive: true,
@@ -54,7 +54,7 @@ export async function incident(page: Page, same: Same): Promise<void> {
   same('nothing is wider than a phone', await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), true)
 }
 
-/** What `muster show` makes of a recorded standby, whose `pe-input` file is in the tarball. */
+/** Runs `muster show` on a tarball with a recorded standby and its `pe-input` file. Returns the page's path. */
 export function replayPage(folder: string): string {
   const examples = path.join(packageRoot(), 'conformance/examples')
   execFileSync('tar', ['-czf', 'standby.tar.gz', '-C', examples, 'transitions'], { cwd: folder })

@@ -10,7 +10,7 @@ import { incident, incidentPage, replay, replayPage } from './incident.ts'
 const suite = 'viewer'
 const executablePath = process.env.MUSTER_CHROMIUM ?? '/usr/bin/chromium'
 
-/** The page that shows a run, driven in a real browser: by keys and by clicks, with ten nodes and five thousand steps. */
+/** Drives the HTML pages for runs, incidents and replays in a real browser, by keys and by clicks. */
 export async function viewer(): Promise<SuiteResult> {
   if (!existsSync(executablePath)) {
     const why = `${executablePath} is not there (MUSTER_CHROMIUM names another)`
@@ -101,7 +101,7 @@ const scenes: Readonly<Record<string, (page: Page, same: Same) => Promise<void>>
   },
 }
 
-/** Ten nodes, five thousand steps; names that try to break out of the page. */
+/** Builds a run of ten nodes and five thousand steps, with text that must be escaped in HTML. */
 function large(): Story {
   const nodes = [...Array(10).keys()].map(i => i + 1)
   const steps = [...Array(5000).keys()].map((i): StoryStep => {

@@ -18,7 +18,7 @@ describe('reassembly', () => {
     }
     return { messages, lost }
   }
-  test('puts a message of three payloads together between whole ones', () => {
+  test('reassembles a message of three fragments between unfragmented ones', () => {
     const first = { fragmented: 1, continuation: 0, pieces: [hex('aa'), hex('b1')] }
     const second = { fragmented: 2, continuation: 1, pieces: [hex('b2')] }
     const third = { fragmented: 0, continuation: 2, pieces: [hex('b3'), hex('cc')] }
@@ -26,7 +26,7 @@ describe('reassembly', () => {
     expect(play([first, third])).toEqual({ messages: ['aa', 'cc'], lost: 2 })
     expect(play([second, third])).toEqual({ messages: ['cc'], lost: 2 })
   })
-  test('gives back what was cut, however it was cut', () => {
+  test('restores the messages for any fragment size', () => {
     const run = (made: Uint8Array[], size: number) => {
       const cut: Payload[] = []
       for (const bytes of made)

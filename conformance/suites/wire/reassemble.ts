@@ -1,8 +1,8 @@
 import type { Payload } from '../../../src/formats/totem/payload.ts'
 
-/** What one sender's multicasts have begun and not ended; begin with `nothingOpen`. */
+/** The incomplete message of one sender. The initial value is `noFragments`. */
 export interface Open {
-  /** The `fragmented` of the payload before: what `continuation` has to be now. */
+  /** The previous payload's `fragmented`, which the next payload's `continuation` must equal. */
   readonly expected: number
   readonly begun: readonly Uint8Array[]
 }
@@ -12,9 +12,9 @@ export const nothingOpen: Open = { expected: 0, begun: [] }
 const largestMessage = 2 ** 20 + 2 ** 16
 
 /**
- * Puts the messages of one sender together, payload by payload in their order. A rest whose beginning was missed is
- * left out and counted; unlike corosync, which then drops whole packets until one with `fragmented` 0 or 1, what is
- * whole in the same payload is kept: this is for reading what others sent, not for delivering in agreement with them.
+ * Reassembles one sender's messages from its payloads, in order. A fragment whose beginning was missed is dropped and counted. corosync
+ * then drops whole packets until one has `fragmented` 0 or 1. This function keeps the complete messages of the same payload, since it
+ * serves to analyse traffic, not to deliver in agreement with other nodes.
  */
 export function reassemble(
   open: Open,

@@ -3,17 +3,17 @@ import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
 import type { CommitEntry, Mcast, Packet, RetransmitItem } from '../../../src/formats/totem/packet.ts'
 import { decodePayload } from '../../../src/formats/totem/payload.ts'
 
-/** A datagram in hex, and what another reader found in it. */
+/** A datagram in hex, and the fields that an independent decoder found in it. */
 export interface Sample {
   readonly name: string
-  /** Bytes of the datagram, of which `hex` may show only the first. */
+  /** The length of the datagram in bytes; `hex` may show only a prefix. */
   readonly length: number
   readonly hex: string
   readonly said: Said
 }
 type Said = Readonly<Record<string, unknown>>
 
-/** Samples are a name with a length, hex on the next line, and JSON on the one behind; JSON may be cut off. */
+/** Parses samples of three lines each: a name with a length, the hex, and JSON that may be truncated. */
 export function readSamples(text: string): Sample[] {
   return [...text.matchAll(/^(\S+) (\d+) bytes.*\n +([0-9a-f]+)\n +(\{.*)$/gm)].map(([, name, length, hex, json]) => ({
     name: name as string,
@@ -23,7 +23,7 @@ export function readSamples(text: string): Sample[] {
   }))
 }
 
-/** How a sample differs from what was said of it, and whether it is written back as it was: empty when all agrees. */
+/** Lists where the decoded sample differs from its expected fields, and whether re-encoding changes its bytes. */
 export function checkSample({ name, hex, length, said }: Sample): string[] {
   const bytes = Uint8Array.from(Buffer.from(hex, 'hex'))
   const found = decodePacket(bytes)
@@ -47,7 +47,7 @@ function parsed(json: string): Said {
 }
 
 type Ring = RetransmitItem['ring']
-/** As that reader writes it. */
+/** Formats a ring id as the samples do. */
 const ringOf = ({ rep, seq }: Ring) => `${rep}.${seq.toString(16)}`
 const kinds: Readonly<Record<Packet['kind'], string>> = {
   OrfToken: 'orf_token',
@@ -59,7 +59,7 @@ const kinds: Readonly<Record<Packet['kind'], string>> = {
   HoldCancel: 'hold_cancel',
 }
 
-/** A packet in the words of the samples. */
+/** Converts a packet to the field names of the samples. */
 function wordsOf(packet: Packet): Said {
   const { nodeid, targetNodeid: target } = packet.header
   const type = kinds[packet.kind]

@@ -5,12 +5,12 @@ import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { checkSample, readSamples } from './samples.ts'
 import { checker, type Tally } from './tally.ts'
 
-/** The port that corosync has unless it is told another; what begins like its datagrams is taken on any. */
+/** corosync's default port. Datagrams with Totem's magic number are checked on any port. */
 const port = 5405
 const captures = /\.(pcap|pcapng|cap)(\.gz)?$/
 const samples = /wire_samples\.txt$/
 
-/** Every datagram in the captures and samples below the corpus is read, written back, and the same bytes again. */
+/** Tests the codecs: every datagram in the corpus's captures and samples must decode, and re-encode to the same bytes. */
 export async function wire({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'wire'
   if (!corpus || !existsSync(corpus)) return skipped(suite, 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
@@ -29,7 +29,7 @@ export async function wire({ corpus }: SuiteOptions): Promise<SuiteResult> {
   }
 }
 
-/** Captures and samples below a folder, by their names from there, in order. */
+/** Lists the captures and samples below a folder, as sorted relative paths. */
 export function wireFiles(folder: string): string[] {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   return names.filter(name => captures.test(name) || samples.test(name)).sort()
@@ -37,10 +37,10 @@ export function wireFiles(folder: string): string[] {
 
 export interface FileResult {
   readonly looks: number
-  /** What differs; empty when nothing does. */
+  /** The differences. */
   readonly lines: readonly string[]
   readonly leftOut: readonly string[]
-  /** Of captures. */
+  /** These two are present only for captures. */
   readonly tally?: Tally
   readonly packets?: CaptureTally
 }
@@ -65,7 +65,7 @@ function checkCapture(bytes: Uint8Array): FileResult {
     else if (begins(one.payload)) look(one)
     else if (one.from.port === port || one.to.port === port) strange.push(one)
   }
-  // Where nothing begins like corosync's datagrams they are knet's, or encrypted; else each of them ought to.
+  // If no datagram has Totem's magic number, the traffic is knet or encrypted. Otherwise every datagram on the port must decode.
   const inTheClear = tally.looks > 0
   if (inTheClear) for (const one of strange) look(one)
   const more = tally.wrong - tally.lines.length

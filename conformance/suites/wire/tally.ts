@@ -15,22 +15,22 @@ import {
 import { decodeService, decodeSync, encodeService, encodeSync } from '../../../src/formats/totem/service.ts'
 import { nothingOpen, type Open, reassemble } from './reassemble.ts'
 
-/** What was read and written back so far; `of` has the name of what was read, and how often. */
+/** The totals of the round trips so far; `of` counts the decoded items by kind. */
 export interface Tally {
   readonly of: Map<string, number>
-  /** Single comparisons of bytes. */
+  /** The number of comparisons. */
   looks: number
   /** Comparisons that failed. */
   wrong: number
-  /** The first of them, in words. */
+  /** The descriptions of the first failures. */
   readonly lines: string[]
   /** Messages of which a part is not in the capture. */
   lost: number
 }
 
-/** Reads datagrams and all that is in them, writes them back, and compares. */
+/** Decodes datagrams and every layer within them, re-encodes them, and compares the bytes. */
 export interface Checker {
-  /** `where` begins the line of a difference. */
+  /** `where` is the prefix of any failure message. */
   readonly datagram: (bytes: Uint8Array, where: string) => void
   readonly tally: Tally
 }
@@ -38,8 +38,8 @@ export interface Checker {
 const mostLines = 5
 
 /**
- * Multicasts come more than once: to each destination, retransmitted, and again in recovery. Each is counted as a
- * datagram every time, but what it carries is read the first time only, so that fragments come in their order.
+ * A multicast appears several times: once for each destination, in retransmissions, and in recovery. Every copy is checked as a datagram,
+ * but only the payload of the first is decoded, so that fragments stay in order.
  */
 export function checker(): Checker {
   const tally: Tally = { of: new Map(), looks: 0, wrong: 0, lines: [], lost: 0 }
@@ -50,7 +50,7 @@ export function checker(): Checker {
     tally.wrong++
     if (tally.lines.length < mostLines) tally.lines.push(line)
   }
-  /** Reads, writes, compares; gives what was read. */
+  /** Decodes, re-encodes and compares. Returns the decoded value. */
   function look<T>(bytes: Uint8Array, order: ByteOrder, codec: Codec<T>, where: string): T | undefined {
     tally.looks++
     const found = codec.read(bytes, order)
@@ -59,7 +59,7 @@ export function checker(): Checker {
       return undefined
     }
     const written = codec.write(found)
-    // What a big endian machine sent may be written little endian: then it has to read the same.
+    // Big-endian input may be re-encoded as little endian, and must then decode to the same value.
     const same = order === 'little' || isDeepStrictEqual(codec.read(written, 'little'), found)
     if (!same || (order === 'little' && !Buffer.from(bytes).equals(written)))
       differs(`${where}: is written back differently`)
@@ -107,7 +107,7 @@ export function checker(): Checker {
 
 interface Codec<T> {
   readonly read: (bytes: Uint8Array, order: ByteOrder) => T | Refused
-  /** Little endian, but for multicasts of a big endian machine. */
+  /** Encodes as little endian, except for multicasts from a big-endian machine. */
   readonly write: (value: T) => Uint8Array
 }
 const packets: Codec<{ readonly packet: Packet }> = { read: decodePacket, write: ({ packet }) => encodePacket(packet) }

@@ -47,7 +47,7 @@ describe('the wire suite', () => {
       ['VotequorumNodeInfo', 2],
     ])
   })
-  test('takes what a big endian machine sent, and holds it against itself', () => {
+  test('decodes big-endian datagrams, and compares them by value', () => {
     const join = { kind: 'Join', header, systemFrom: 1, ringSeq: 5, procList: [1, 2], failedList: [] } as const
     const payload = encodePayload({ fragmented: 0, continuation: 0, pieces: [swappedMessage] }, 'big')
     const bytes = capture([swapped(encodePacket(join)), mcast(1, payload, 'big')])
@@ -55,7 +55,7 @@ describe('the wire suite', () => {
     expect([looks, lines]).toEqual([5, []])
     expect([...(tally?.of.keys() ?? [])]).toEqual(['Join', 'Mcast', 'payload', 'VotequorumNodeInfo'])
   })
-  test('says which packet differs and how, and where a file ends too soon', () => {
+  test('reports which packet differs and how, and where a file is truncated', () => {
     const bytes = capture([Uint8Array.of(0x70, 0xc0, 3, 9), mcast(1, Uint8Array.of(1))])
     expect(checkFile(bytes, 'x').lines).toEqual([
       'packet 0 from 10.0.0.1:40000: too short at 4',
@@ -63,7 +63,7 @@ describe('the wire suite', () => {
     ])
     expect(checkFile(bytes.slice(0, -1), 'x').leftOut).toContain('truncated in a packet at offset 86')
   })
-  test('says that nothing on the port is in the clear', () => {
+  test('reports a capture without plaintext Totem traffic on the port', () => {
     const bytes = capture([Uint8Array.of(1, 2, 3), Uint8Array.of(4, 5, 6)])
     const { looks, lines, leftOut } = checkFile(bytes, 'x')
     expect({ looks, lines, leftOut }).toEqual({
@@ -92,7 +92,7 @@ describe('the wire suite', () => {
       skipped: expect.any(String),
     })
   })
-  test('holds a sample against what was said of it', () => {
+  test('compares a sample with its expected fields', () => {
     const hex = '70c00305000100000000000000010000000500000000000000'
     const sample = (said: object) => checkSample({ name: 'cancel', length: 25, hex, said: said as never })
     expect(sample({ type: 'hold_cancel', ring: '1.5', nodeid: 1, len: 25, endian: '<' })).toEqual([])
@@ -100,7 +100,7 @@ describe('the wire suite', () => {
   })
 })
 
-/** What a real corosync 3.1.7 sent; it lies outside the project. */
+/** Traffic of a real corosync 3.1.7, which is stored outside the project. */
 const corpus = path.join(process.env.MUSTER_CORPUS ?? '../shared/corpus', 'corosync')
 describe.skipIf(!existsSync(corpus))(`real datagrams in ${corpus} (skipped without it)`, () => {
   const names = existsSync(corpus) ? wireFiles(corpus) : []
@@ -111,7 +111,7 @@ describe.skipIf(!existsSync(corpus))(`real datagrams in ${corpus} (skipped witho
     expect(looks).toBeGreaterThan(0)
     for (const kind of tally?.of.keys() ?? []) met.add(kind)
   })
-  test('hold every kind of datagram and message', () => {
+  test('include every kind of datagram and message', () => {
     const expected = [
       ...['OrfToken', 'Mcast', 'EncapsulatedMcast', 'MergeDetect', 'Join', 'CommitToken', 'HoldCancel'],
       ...['SyncServiceBuild', 'SyncBarrier', 'CmapMcast', 'VotequorumNodeInfo'],
