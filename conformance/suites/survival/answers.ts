@@ -2,7 +2,7 @@ import { checkCib } from '../../../src/advise/cib/check.ts'
 import { cibText } from '../../../src/advise/cib/report.ts'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { plain } from '../../../src/report/check-text.ts'
-import type { Played } from './played.ts'
+import type { Played } from './outcome.ts'
 
 /** By the number of a published case: all properties that it violates, and a pattern that the output must match. */
 const answers: Readonly<Record<string, readonly [string, RegExp]>> = {

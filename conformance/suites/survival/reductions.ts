@@ -12,7 +12,7 @@ import {
   order,
   type Parts,
 } from '../../../src/advise/cib/testing/checked.ts'
-import type { Played } from './played.ts'
+import type { Played } from './outcome.ts'
 import { subjectOf } from './simulated.ts'
 
 const nodes = ['a', 'b', 'c', 'd']

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { answered } from './answers.ts'
-import { besideSimulation } from './beside.ts'
+import { besideSimulation } from './placements.ts'
 import { reductions, reductionsOnClone } from './reductions.ts'
 
 const suite = 'survival'

@@ -12,7 +12,7 @@ import { newTally } from '../../../src/advise/cib/search/reactor.ts'
 import type { Scope } from '../../../src/advise/cib/search/scope.ts'
 import type { Subject } from '../../../src/advise/cib/subject.ts'
 import { rec } from '../../../src/core/value.ts'
-import type { Played } from './played.ts'
+import type { Played } from './outcome.ts'
 import { placesIn, Simulated, subjectOf } from './simulated.ts'
 
 /** Compares Muster's resource placement with crm_simulate's: with all nodes online, after faults, and after recovery from them. */
