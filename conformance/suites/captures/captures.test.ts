@@ -27,7 +27,7 @@ import {
 } from '../../checker/captures/testing/ring.ts'
 import { mutations } from './mutate.ts'
 import { recordedOf } from './recorded.ts'
-import { captures, tried } from './suite.ts'
+import { captures, checkMutants } from './suite.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-captures-'))
 let laws: WireLaws
@@ -232,12 +232,12 @@ describe('muster conform on captures', () => {
       ethernet(ipv4(udp(5405, 5405, encodePacket(packet)), { from: by, to })),
     )
     const file = pcap(1, [...frames, ...frames])
-    const hurt = fc.tuple(fc.nat(file.length - 1), fc.integer({ min: 0, max: 255 }))
+    const corruption = fc.tuple(fc.nat(file.length - 1), fc.integer({ min: 0, max: 255 }))
     const judgements = new Set<string>()
     fc.assert(
-      fc.property(fc.array(hurt, { maxLength: 8 }), fc.nat(file.length), (hurts, size) => {
+      fc.property(fc.array(corruption, { maxLength: 8 }), fc.nat(file.length), (corruptions, size) => {
         const made = Uint8Array.from(file)
-        for (const [at, byte] of hurts) made[at] = byte
+        for (const [at, byte] of corruptions) made[at] = byte
         const judged = checkCaptureFile(made.subarray(0, size), laws)
         judgements.add(judged.judgement)
         expect(judged.datagrams).toBeLessThanOrEqual(2 * frames.length)
@@ -262,8 +262,8 @@ describe('muster conform on captures', () => {
 
 describe('the suite of captures', () => {
   test('mutants of a synthetic ring are rejected at the expected packet', () => {
-    const trials = tried([{ name: 'ring', datagrams: () => capturedTwice(wholeRun) }], laws, 140)
-    expect(trials.filter(({ line }) => line !== undefined)).toEqual([])
+    const trials = checkMutants([{ name: 'ring', datagrams: () => capturedTwice(wholeRun) }], laws, 140)
+    expect(trials.filter(({ failure }) => failure !== undefined)).toEqual([])
   })
   test('each mutation reports the first packet that it changes', () => {
     const datagrams = capturedTwice(wholeRun)

@@ -9,7 +9,7 @@ import { reportCapture } from '../../checker/captures/report.ts'
 import { explainCapture } from '../../checker/explain/explain.ts'
 import { totals } from '../../checker/explain/report.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
-import { captureFiles, thinnedOf, tried } from './suite.ts'
+import { captureFiles, checkThinned, checkMutants } from './suite.ts'
 
 /** An injected fault or an observed ring, at `t` seconds since 1970. */
 interface Event {
@@ -25,7 +25,7 @@ interface Run {
   readonly events: readonly Event[]
 }
 
-const mutants = 60
+const mutantCount = 60
 /** In microseconds. A link failure becomes visible only with the next ping. */
 const tolerance = 1.5e6
 
@@ -44,24 +44,24 @@ export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResul
   const runs = captureFiles(folder).map(name => runOf(folder, name))
   const sources = runs.map(run => ({ name: run.name, datagrams: () => messagesOf(run) }))
   const checked = runs.map(run => check(run, laws))
-  const trials = [...thinnedOf(sources, laws), ...tried(sources, laws, mutants)]
+  const trials = [...checkThinned(sources, laws), ...checkMutants(sources, laws, mutantCount)]
   // These captures are few and short, so some mutations apply to none of them.
-  const placed = trials.filter(({ line }) => !line?.startsWith('no capture has a place'))
-  const all = [...checked, ...placed.map(({ name, line }) => ({ name, lines: line === undefined ? [] : [line] }))]
+  const applicable = trials.filter(({ failure }) => !failure?.startsWith('no capture has a place'))
+  const all = [...checked, ...applicable.map(({ name, failure }) => ({ name, lines: failure === undefined ? [] : [failure] }))]
   const failures = all.filter(({ lines }) => lines.length > 0).map(({ name, lines }) => ({ name, lines }))
   return {
     ...{ suite, played: all.length, matched: all.length - failures.length, failures, leftOut: [] },
     looks: checked.reduce((sum, { looks }) => sum + looks, 0),
-    told: [`${runs.length} captures, and ${placed.length} made of them with messages taken out or made wrong`],
+    told: [`${runs.length} captures, and ${applicable.length} made of them with messages taken out or made wrong`],
   }
 }
 
 function runOf(folder: string, name: string): Run {
   const file = path.join(folder, name)
-  const beside = (ending: string) =>
+  const companion = (ending: string) =>
     [file.replace(/\.\w+(\.gz)?$/, ending)].filter(existsSync).map(one => readFileSync(one))
-  const events = beside('.json').flatMap(text => (JSON.parse(String(text)) as { events?: Event[] }).events ?? [])
-  return { name, bytes: readFileSync(file), keys: beside('.authkey'), events }
+  const events = companion('.json').flatMap(text => (JSON.parse(String(text)) as { events?: Event[] }).events ?? [])
+  return { name, bytes: readFileSync(file), keys: companion('.authkey'), events }
 }
 
 function messagesOf({ bytes, keys }: Run): Datagram[] {
@@ -76,12 +76,12 @@ function check({ name, bytes, keys, events }: Run, laws: WireLaws) {
     ...(judged.judgement === 'accepted' ? judged.notes : reportCapture({ file: name, ...judged }).split('\n')),
     ...(explained === packets ? [] : [`${explained} of ${packets} packets explained`]),
     ...(keys.length === 0 || asksForKey() ? [] : ['without the key it is not asked for']),
-    ...events.filter(one => !judged.knet || !tells(judged.knet, one)).map(one => `not told: ${JSON.stringify(one)}`),
+    ...events.filter(one => !judged.knet || !timelineHas(judged.knet, one)).map(one => `not told: ${JSON.stringify(one)}`),
   ]
   return { name, lines, looks: judged.datagrams }
 }
 
-function tells({ begin, rings, failures }: KnetTimeline, { t, event, members }: Event): boolean {
+function timelineHas({ begin, rings, failures }: KnetTimeline, { t, event, members }: Event): boolean {
   const after = t * 1e6 - begin
   if (event === 'ring') return rings.findLast(one => one.from <= after)?.members?.join() === members?.join()
   const [, link, what] = /^link (\d) (cut|healed)/.exec(event) ?? []

@@ -4,40 +4,40 @@ import type { RingId } from '../../../src/formats/totem/bytes.ts'
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
 import type { CommitToken, EncapsulatedMcast, Mcast, OrfToken, Packet } from '../../../src/formats/totem/packet.ts'
 import { encodePayload } from '../../../src/formats/totem/payload.ts'
-import { at, firstOf, type Mutated, type Recorded, sameRing, type Told } from './recorded.ts'
+import { at, firstCopies, type Mutated, type Recorded, sameRing, type Decoded } from './recorded.ts'
 
 /**
  * Makes a node send a new message before the recovery of its ring has ended. Either a recovered message of an old ring loses its
  * encapsulation, or a message is inserted and all later sequence numbers of the ring are incremented, so that nothing else is wrong.
  */
 export function plainInRecovery(recorded: Recorded, random: Random): Mutated | undefined {
-  const old = firstOf(recorded, 'EncapsulatedMcast')
-  return old.length > 1 && random.chance(0.5) ? unwrapped(recorded, old, random) : putIn(recorded, random)
+  const old = firstCopies(recorded, 'EncapsulatedMcast')
+  return old.length > 1 && random.chance(0.5) ? unwrapped(recorded, old, random) : inserted(recorded, random)
 }
 
 /** Removes an encapsulation. The next recovered message, or the token that counts this message, reveals the fault. */
-function unwrapped(recorded: Recorded, old: readonly Told<EncapsulatedMcast>[], random: Random): Mutated {
-  const { datagrams, told } = recorded
+function unwrapped(recorded: Recorded, old: readonly Decoded<EncapsulatedMcast>[], random: Random): Mutated {
+  const { datagrams, packets } = recorded
   const one = random.pick(old)
   const { kind: _, old: inner, ...fields } = one.packet
   const payload = encodePacket({ ...fields, kind: 'Mcast', order: inner.order, payload: inner.payload })
   const result = [...datagrams]
-  for (const copy of told) if (copy.bytes === one.bytes) result[copy.place] = { ...at(datagrams, copy.place), payload }
+  for (const copy of packets) if (copy.bytes === one.bytes) result[copy.position] = { ...at(datagrams, copy.position), payload }
   const { ring, seq } = one.packet
-  const shows = ({ packet }: Told) =>
+  const reveals = ({ packet }: Decoded) =>
     (packet.kind === 'OrfToken' && sameRing(packet.ring, ring) && packet.seq >= seq) ||
     (packet.kind === 'EncapsulatedMcast' && sameRing(packet.ring, ring) && packet.seq > seq)
-  const shown = told.find(other => other.place > one.place && shows(other))
-  const changed = at(datagrams, one.place).index
-  return { datagrams: result, changed, shown: shown ? at(datagrams, shown.place).index : changed }
+  const shown = packets.find(other => other.position > one.position && reveals(other))
+  const changed = at(datagrams, one.position).index
+  return { datagrams: result, changed, shown: shown ? at(datagrams, shown.position).index : changed }
 }
 
 /** Inserts a new message. The next token counts it, and so reveals the fault. */
-function putIn(recorded: Recorded, random: Random): Mutated | undefined {
-  const { datagrams, told } = recorded
-  const spots = spotsOf(recorded)
-  if (spots.length === 0) return undefined
-  const { token, next } = random.pick(spots)
+function inserted(recorded: Recorded, random: Random): Mutated | undefined {
+  const { datagrams, packets } = recorded
+  const points = insertionPoints(recorded)
+  if (points.length === 0) return undefined
+  const { token, next } = random.pick(points)
   const { ring, seq } = token.packet
   const { nodeid } = next.packet.header
   const header = { nodeid, targetNodeid: 0 }
@@ -46,32 +46,32 @@ function putIn(recorded: Recorded, random: Random): Mutated | undefined {
     ...{ kind: 'Mcast', header, systemFrom: nodeid, seq: seq + 1, thisSeqno: 0, ring, nodeId: 0, guarantee: 0 },
     ...{ order: 'little', payload: inside },
   }
-  const sent = { ...at(datagrams, next.place), payload: encodePacket(mcast) }
-  const byPlace = new Map(told.map(one => [one.place, one.packet]))
+  const sent = { ...at(datagrams, next.position), payload: encodePacket(mcast) }
+  const byPosition = new Map(packets.map(one => [one.position, one.packet]))
   const all: Datagram[] = []
-  for (const [place, one] of datagrams.entries()) {
-    if (place === next.place) all.push(sent)
-    const packet = byPlace.get(place)
+  for (const [position, one] of datagrams.entries()) {
+    if (position === next.position) all.push(sent)
+    const packet = byPosition.get(position)
     const moved = packet && shifted(packet, ring, token.packet)
     all.push(moved && moved !== packet ? { ...one, payload: encodePacket(moved) } : one)
   }
-  return { datagrams: all.map((one, index) => ({ ...one, index })), changed: next.place, shown: next.place + 1 }
+  return { datagrams: all.map((one, index) => ({ ...one, index })), changed: next.position, shown: next.position + 1 }
 }
 
 /** Finds pairs of consecutive tokens in the first four rotations of a ring whose commit token was captured. */
-function spotsOf(recorded: Recorded): { readonly token: Told<OrfToken>; readonly next: Told<OrfToken> }[] {
+function insertionPoints(recorded: Recorded): { readonly token: Decoded<OrfToken>; readonly next: Decoded<OrfToken> }[] {
   const members = new Map<string, number>()
   const name = ({ rep, seq }: RingId) => `${rep}.${seq}`
-  const commits: readonly Told<CommitToken>[] = firstOf(recorded, 'CommitToken')
+  const commits: readonly Decoded<CommitToken>[] = firstCopies(recorded, 'CommitToken')
   for (const { packet } of commits) members.set(name(packet.ring), packet.addr.length)
-  const byHop = new Map<string, Told<OrfToken>>()
-  const tokens: readonly Told<OrfToken>[] = firstOf(recorded, 'OrfToken')
+  const byHop = new Map<string, Decoded<OrfToken>>()
+  const tokens: readonly Decoded<OrfToken>[] = firstCopies(recorded, 'OrfToken')
   for (const one of tokens) byHop.set(`${name(one.packet.ring)} ${one.packet.tokenSeq}`, one)
   return tokens.flatMap(token => {
     const { ring, tokenSeq } = token.packet
     const next = byHop.get(`${name(ring)} ${tokenSeq + 1}`)
     const until = 4 * (members.get(name(ring)) ?? 0)
-    return next && next.place > token.place && tokenSeq + 1 <= until ? [{ token, next }] : []
+    return next && next.position > token.position && tokenSeq + 1 <= until ? [{ token, next }] : []
   })
 }
 

@@ -3,7 +3,7 @@ import type { Datagram } from '../../../src/formats/pcap.ts'
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
 import type { Join, Mcast, OrfToken, Packet } from '../../../src/formats/totem/packet.ts'
 import { plainInRecovery } from './mutate-recovery.ts'
-import { at, firstOf, type Mutated, type Mutation, type Recorded, sameRing, type Told } from './recorded.ts'
+import { at, firstCopies, type Mutated, type Mutation, type Recorded, sameRing, type Decoded } from './recorded.ts'
 
 /** The mutations by name. Each injects one fault and changes nothing else, so that a single property has to detect it. */
 export const mutations: Readonly<Record<string, Mutation>> = {
@@ -17,16 +17,16 @@ export const mutations: Readonly<Record<string, Mutation>> = {
 }
 
 /** Replaces a packet and all its later copies. */
-function replaced({ datagrams, told }: Recorded, { place, bytes }: Told, packet: Packet, shown = place): Mutated {
+function replaced({ datagrams, packets }: Recorded, { position, bytes }: Decoded, packet: Packet, shown = position): Mutated {
   const payload = encodePacket(packet)
   const result = [...datagrams]
-  for (const one of told)
-    if (one.place >= place && one.bytes === bytes) result[one.place] = { ...at(datagrams, one.place), payload }
-  return { datagrams: result, changed: indexOf(datagrams, place), shown: indexOf(datagrams, shown) }
+  for (const one of packets)
+    if (one.position >= position && one.bytes === bytes) result[one.position] = { ...at(datagrams, one.position), payload }
+  return { datagrams: result, changed: indexOf(datagrams, position), shown: indexOf(datagrams, shown) }
 }
 
-function indexOf(datagrams: readonly Datagram[], place: number): number {
-  return at(datagrams, place).index
+function indexOf(datagrams: readonly Datagram[], position: number): number {
+  return at(datagrams, position).index
 }
 
 function pickOne<T>(random: Random, items: readonly T[]): T | undefined {
@@ -34,9 +34,9 @@ function pickOne<T>(random: Random, items: readonly T[]): T | undefined {
 }
 
 function lowerToken(recorded: Recorded, random: Random): Mutated | undefined {
-  const one = pickOne<Told<OrfToken>>(
+  const one = pickOne<Decoded<OrfToken>>(
     random,
-    firstOf(recorded, 'OrfToken').filter(({ packet }) => packet.seq > 0),
+    firstCopies(recorded, 'OrfToken').filter(({ packet }) => packet.seq > 0),
   )
   if (!one) return undefined
   const seq = random.between(0, one.packet.seq - 1)
@@ -45,7 +45,7 @@ function lowerToken(recorded: Recorded, random: Random): Mutated | undefined {
 }
 
 function numberTwice(recorded: Recorded, random: Random): Mutated | undefined {
-  const all = firstOf(recorded, 'Mcast', 'EncapsulatedMcast')
+  const all = firstCopies(recorded, 'Mcast', 'EncapsulatedMcast')
   const pairs = all.flatMap((one, i) => {
     const before = all.slice(Math.max(0, i - 20), i)
     const earlier = before.filter(({ packet }) => sameRing(packet.ring, one.packet.ring))
@@ -57,8 +57,8 @@ function numberTwice(recorded: Recorded, random: Random): Mutated | undefined {
 
 /** Swaps two messages of one token visit, for every destination. Later retransmissions are unchanged. */
 function swapOrder(recorded: Recorded, random: Random): Mutated | undefined {
-  const { datagrams, told } = recorded
-  const all = firstOf(recorded, 'Mcast', 'OrfToken')
+  const { datagrams, packets } = recorded
+  const all = firstCopies(recorded, 'Mcast', 'OrfToken')
   const pairs = all.flatMap((first, i) => {
     const [token, second, next] = [all[i - 1], all[i + 1], all[i + 2]]
     return isMcast(first) &&
@@ -78,27 +78,27 @@ function swapOrder(recorded: Recorded, random: Random): Mutated | undefined {
   const { first, second, next } = pair
   const result = [...datagrams]
   const payloads = new Map([
-    [first.bytes, at(datagrams, second.place).payload],
-    [second.bytes, at(datagrams, first.place).payload],
+    [first.bytes, at(datagrams, second.position).payload],
+    [second.bytes, at(datagrams, first.position).payload],
   ])
-  for (const one of told) {
+  for (const one of packets) {
     const payload = payloads.get(one.bytes)
-    if (payload && one.place < next.place) result[one.place] = { ...at(datagrams, one.place), payload }
+    if (payload && one.position < next.position) result[one.position] = { ...at(datagrams, one.position), payload }
   }
   // The fault is visible once one destination has been sent both messages.
-  const shown = told.find(
-    one => one.bytes === second.bytes && at(datagrams, one.place).to.address === at(datagrams, first.place).to.address,
+  const shown = packets.find(
+    one => one.bytes === second.bytes && at(datagrams, one.position).to.address === at(datagrams, first.position).to.address,
   )
   return (
     shown && {
       datagrams: result,
-      changed: indexOf(datagrams, first.place),
-      shown: indexOf(datagrams, shown.place),
+      changed: indexOf(datagrams, first.position),
+      shown: indexOf(datagrams, shown.position),
     }
   )
 }
 
-function isMcast(one: Told): one is Told<Mcast> {
+function isMcast(one: Decoded): one is Decoded<Mcast> {
   return one.packet.kind === 'Mcast'
 }
 function follows(a: Mcast, b: Mcast, seq: number): boolean {
@@ -106,7 +106,7 @@ function follows(a: Mcast, b: Mcast, seq: number): boolean {
 }
 
 function commitByOther(recorded: Recorded, random: Random): Mutated | undefined {
-  const made = firstOf(recorded, 'CommitToken').filter(({ packet }) => packet.membIndex === 1)
+  const made = firstCopies(recorded, 'CommitToken').filter(({ packet }) => packet.membIndex === 1)
   const one = pickOne(
     random,
     made.filter(({ packet }) => packet.addr.length > 1),
@@ -117,27 +117,27 @@ function commitByOther(recorded: Recorded, random: Random): Mutated | undefined 
 }
 
 function joinFalls(recorded: Recorded, random: Random): Mutated | undefined {
-  const said = new Map<number, number>()
-  const able: { one: Told<Join>; most: number }[] = []
-  for (const one of recorded.told) {
+  const highestSeq = new Map<number, number>()
+  const candidates: { one: Decoded<Join>; most: number }[] = []
+  for (const one of recorded.packets) {
     if (one.packet.kind !== 'Join') continue
     const { systemFrom, ringSeq } = one.packet
-    const most = said.get(systemFrom) ?? 0
-    if (most > 0) able.push({ one: one as Told<Join>, most })
-    said.set(systemFrom, Math.max(most, ringSeq))
+    const most = highestSeq.get(systemFrom) ?? 0
+    if (most > 0) candidates.push({ one: one as Decoded<Join>, most })
+    highestSeq.set(systemFrom, Math.max(most, ringSeq))
   }
   const chosen = pickOne(
     random,
     // The checker uses a router's incoming copy of a packet, so an outgoing copy is not mutated.
-    able.filter(({ one }) => at(recorded.datagrams, one.place).direction !== 'out'),
+    candidates.filter(({ one }) => at(recorded.datagrams, one.position).direction !== 'out'),
   )
   if (!chosen) return undefined
   return replaced(recorded, chosen.one, { ...chosen.one.packet, ringSeq: random.between(0, chosen.most - 1) })
 }
 
 function tokenByOther(recorded: Recorded, random: Random): Mutated | undefined {
-  const nodes = new Set(recorded.told.map(({ packet }) => packet.header.nodeid).filter(id => id !== 0))
-  const one = pickOne<Told<OrfToken>>(random, firstOf(recorded, 'OrfToken'))
+  const nodes = new Set(recorded.packets.map(({ packet }) => packet.header.nodeid).filter(id => id !== 0))
+  const one = pickOne<Decoded<OrfToken>>(random, firstCopies(recorded, 'OrfToken'))
   if (!one) return undefined
   const { header } = one.packet
   const nodeid = pickOne(

@@ -5,16 +5,16 @@ import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import type { Packet } from '../../../src/formats/totem/packet.ts'
 
 /** A decoded Totem packet; `position` is its index in `Recorded.datagrams`. */
-export interface Told<P extends Packet = Packet> {
+export interface Decoded<P extends Packet = Packet> {
   readonly packet: P
-  readonly place: number
+  readonly position: number
   /** The raw bytes, which are equal for all copies and retransmissions of one message. */
   readonly bytes: string
 }
 
 export interface Recorded {
   readonly datagrams: readonly Datagram[]
-  readonly told: readonly Told[]
+  readonly packets: readonly Decoded[]
 }
 
 /** A capture with one injected fault. */
@@ -29,30 +29,30 @@ export interface Mutated {
 export type Mutation = (recorded: Recorded, random: Random) => Mutated | undefined
 
 export function recordedOf(datagrams: readonly Datagram[]): Recorded {
-  const told: Told[] = []
-  for (const [place, { payload }] of datagrams.entries()) {
+  const packets: Decoded[] = []
+  for (const [position, { payload }] of datagrams.entries()) {
     const read = decodePacket(payload)
     if ('refused' in read) continue
-    told.push({ packet: read.packet, place, bytes: Buffer.from(payload).toString('latin1') })
+    packets.push({ packet: read.packet, position, bytes: Buffer.from(payload).toString('latin1') })
   }
-  return { datagrams, told }
+  return { datagrams, packets }
 }
 
 export const sameRing = (a: RingId, b: RingId) => a.rep === b.rep && a.seq === b.seq
 
 /** Returns the first copy of each packet of the given kinds. */
-export function firstOf<K extends Packet['kind']>(
-  { told }: Recorded,
+export function firstCopies<K extends Packet['kind']>(
+  { packets }: Recorded,
   ...kinds: readonly K[]
-): Told<Extract<Packet, { kind: K }>>[] {
-  const met = new Set<string>()
-  return told.filter((one): one is Told<Extract<Packet, { kind: K }>> => {
-    if (!kinds.some(kind => kind === one.packet.kind) || met.has(one.bytes)) return false
-    met.add(one.bytes)
+): Decoded<Extract<Packet, { kind: K }>>[] {
+  const seen = new Set<string>()
+  return packets.filter((one): one is Decoded<Extract<Packet, { kind: K }>> => {
+    if (!kinds.some(kind => kind === one.packet.kind) || seen.has(one.bytes)) return false
+    seen.add(one.bytes)
     return true
   })
 }
 
-export function at(datagrams: readonly Datagram[], place: number): Datagram {
-  return datagrams[place] as Datagram
+export function at(datagrams: readonly Datagram[], position: number): Datagram {
+  return datagrams[position] as Datagram
 }

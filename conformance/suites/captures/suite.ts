@@ -11,10 +11,10 @@ import { type Mutated, recordedOf } from './recorded.ts'
 import { thinnings } from './thin.ts'
 
 /** The number of mutants, all generated from one seed. */
-export const mutants = 200
+export const mutantCount = 200
 const seed = 1
 /** The maximum number of captures that are drawn to find one to which a mutation applies. */
-const tries = 50
+const maxAttempts = 50
 
 /**
  * Tests the capture checker. Every capture of a real ring in the corpus must satisfy the wire properties, also after packets are removed.
@@ -33,27 +33,27 @@ export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const real = judged.filter(({ judgement }) => judgement.judgement !== 'undetermined')
   if (real.length === 0) return skipped(suite, `no capture of corosync below ${corpus}`)
   const rejected = real.flatMap(({ name, judgement }) =>
-    judgement.judgement === 'rejected' ? [{ name, lines: [sayJudgement(judgement)] }] : [],
+    judgement.judgement === 'rejected' ? [{ name, lines: [formatVerdict(judgement)] }] : [],
   )
   const accepted = real
     .filter(({ judgement }) => judgement.judgement === 'accepted' && !judgement.knet)
     .map(({ name }) => name)
   const sources = accepted.map(name => ({ name, datagrams: () => datagramsOf(corpus, name) }))
-  const trials = tried(sources, laws)
-  const thinned = thinnedOf(sources, laws)
-  const missed = [...thinned, ...trials].filter(({ line }) => line !== undefined)
+  const trials = checkMutants(sources, laws)
+  const thinned = checkThinned(sources, laws)
+  const missed = [...thinned, ...trials].filter(({ failure }) => failure !== undefined)
   return {
     suite,
     matched: real.length - rejected.length + thinned.length + trials.length - missed.length,
     played: real.length + thinned.length + trials.length,
     looks: real.reduce((sum, { judgement }) => sum + judgement.datagrams, 0),
-    failures: [...rejected, ...missed.map(({ name, line }) => ({ name, lines: [line as string] }))],
+    failures: [...rejected, ...missed.map(({ name, failure }) => ({ name, lines: [failure as string] }))],
     leftOut: judged.flatMap(({ name, judgement }) =>
       judgement.judgement === 'undetermined' ? [{ name, reason: judgement.reasons.join('; ') }] : [],
     ),
     told: [
       `${real.length - rejected.length} of ${real.length} captures accepted`,
-      sayThinned(thinned),
+      formatThinned(thinned),
       ...counts(trials),
     ],
   }
@@ -63,7 +63,7 @@ export interface Trial {
   readonly kind: string
   readonly name: string
   /** The failure message, or `undefined` if the verdict was the expected one. */
-  readonly line: string | undefined
+  readonly failure: string | undefined
 }
 
 export interface Source {
@@ -72,7 +72,7 @@ export interface Source {
 }
 
 /** A generated mutant. `mutated` is `undefined` if the mutation applied to none of the captures tried. */
-export interface Drawn {
+export interface Mutant {
   readonly kind: string
   readonly name: string
   /** The name of the original capture. */
@@ -81,7 +81,7 @@ export interface Drawn {
 }
 
 /** Generates mutants deterministically, using each mutation in turn. */
-export function* drawn(sources: readonly Source[], count = mutants): Generator<Drawn> {
+export function* generateMutants(sources: readonly Source[], count = mutantCount): Generator<Mutant> {
   const kinds = Object.keys(mutations)
   const loaded = new Map<string, ReturnType<typeof recordedOf>>()
   const recorded = ({ name, datagrams }: Source) => {
@@ -92,8 +92,8 @@ export function* drawn(sources: readonly Source[], count = mutants): Generator<D
   for (let i = 0; i < (sources.length === 0 ? 0 : count); i++) {
     const kind = kinds[i % kinds.length] as string
     const draw = random(seed).fork(i)
-    let found: Drawn = { kind, name: `mutant ${i}, ${kind}`, source: undefined, mutated: undefined }
-    for (let attempt = 0; attempt < tries && !found.mutated; attempt++) {
+    let found: Mutant = { kind, name: `mutant ${i}, ${kind}`, source: undefined, mutated: undefined }
+    for (let attempt = 0; attempt < maxAttempts && !found.mutated; attempt++) {
       const source = draw.pick(sources)
       const mutated = mutations[kind]?.(recorded(source), draw)
       if (mutated) found = { kind, name: `mutant ${i}, ${kind}, of ${source.name}`, source: source.name, mutated }
@@ -103,47 +103,47 @@ export function* drawn(sources: readonly Source[], count = mutants): Generator<D
 }
 
 /** Checks that mutants of these captures are rejected at the expected packet. */
-export function tried(sources: readonly Source[], laws: WireLaws, count = mutants): Trial[] {
-  return Array.from(drawn(sources, count), ({ kind, name, mutated }) => ({
+export function checkMutants(sources: readonly Source[], laws: WireLaws, count = mutantCount): Trial[] {
+  return Array.from(generateMutants(sources, count), ({ kind, name, mutated }) => ({
     kind,
     name,
-    line: mutated
-      ? wrongWith(mutated, checkCapture(mutated.datagrams, laws))
-      : `no capture has a place for it, of ${tries} tried`,
+    failure: mutated
+      ? mismatchOf(mutated, checkCapture(mutated.datagrams, laws))
+      : `no capture has a place for it, of ${maxAttempts} tried`,
   }))
 }
 
 /** Checks that no capture is rejected after each kind of packet loss. */
-export function thinnedOf(sources: readonly Source[], laws: WireLaws): Trial[] {
-  const draw = random(seed).fork(mutants)
+export function checkThinned(sources: readonly Source[], laws: WireLaws): Trial[] {
+  const draw = random(seed).fork(mutantCount)
   return sources.flatMap(({ name, datagrams }) => {
     const all = datagrams()
     return Object.entries(thinnings).map(([kind, thin]) => {
       const judgement = checkCapture(thin(all, draw), laws)
-      const line = judgement.judgement === 'rejected' ? sayJudgement(judgement) : undefined
-      return { kind, name: `${name}, ${kind}`, line }
+      const failure = judgement.judgement === 'rejected' ? formatVerdict(judgement) : undefined
+      return { kind, name: `${name}, ${kind}`, failure }
     })
   })
 }
 
-function sayThinned(all: readonly Trial[]): string {
-  const good = all.filter(({ line }) => line === undefined).length
+function formatThinned(all: readonly Trial[]): string {
+  const good = all.filter(({ failure }) => failure === undefined).length
   return `${good} of ${all.length} captures accepted with packets taken out of them`
 }
 
-function wrongWith({ changed, shown }: Mutated, judgement: CaptureJudgement): string | undefined {
+function mismatchOf({ changed, shown }: Mutated, judgement: CaptureJudgement): string | undefined {
   const where = `changed at packet ${changed}, shown at ${shown}`
   if (judgement.judgement !== 'rejected') return `${where}: ${judgement.judgement}`
-  return judgement.rejection.packet === shown ? undefined : `${where}: ${sayJudgement(judgement)}`
+  return judgement.rejection.packet === shown ? undefined : `${where}: ${formatVerdict(judgement)}`
 }
 
 function counts(trials: readonly Trial[]): string[] {
-  const of = (all: readonly Trial[]) => `${all.filter(({ line }) => line === undefined).length} of ${all.length}`
+  const of = (all: readonly Trial[]) => `${all.filter(({ failure }) => failure === undefined).length} of ${all.length}`
   const kinds = Object.keys(mutations).map(kind => `${kind}: ${of(trials.filter(one => one.kind === kind))}`)
   return [`${of(trials)} mutants caught (seed ${seed})`, ...kinds]
 }
 
-function sayJudgement(judgement: CaptureJudgement): string {
+function formatVerdict(judgement: CaptureJudgement): string {
   if (judgement.judgement !== 'rejected') return judgement.judgement
   const { packet, law, what } = judgement.rejection
   return `rejected at packet ${packet} by ${law}: ${what}`

@@ -5,7 +5,7 @@ const resources = /^(?:primitive|group|clone|master|bundle|template)$/
 const named = /^(?:primitive|group|clone|master|bundle|template|tag|obj_ref|resource_ref)$/
 
 /** The default values of attributes. */
-const usual = new Set(
+const defaults = new Set(
   `first-action=start then-action=start kind=mandatory symmetrical=true sequential=true require-all=true boolean-op=and
   rsc-role=2 with-rsc-role=2 type=member type=string interval=0`.split(/\s+/),
 )
@@ -40,14 +40,14 @@ function head({ name, attributes }: Element): string {
   const implied = { ...(attributes['first-action'] && { 'then-action': attributes['first-action'] }), ...attributes }
   const pairs = Object.entries(implied)
     .filter(([key]) => key !== 'description' && (key !== 'id' || named.test(name)))
-    .map(([key, value]) => `${key}=${reading(key, value)}`)
+    .map(([key, value]) => `${key}=${normalised(key, value)}`)
   return `${name}(${pairs
-    .filter(pair => !usual.has(pair))
+    .filter(pair => !defaults.has(pair))
     .sort()
     .join(' ')})`
 }
 
-function reading(key: string, value: string): unknown {
+function normalised(key: string, value: string): unknown {
   if (key.endsWith('role')) return readRole(value)
   if (key === 'score') return readScore(value)
   if (key === 'interval' || key === 'timeout') return readMs(value)

@@ -8,7 +8,7 @@ import { factsOf } from './facts.ts'
 const suite = 'cib-texts'
 
 /** The cases that are left out because their XML does not correspond to the text, with the reasons. */
-const otherwise: Readonly<Record<string, string>> = {
+const excluded: Readonly<Record<string, string>> = {
   '08-address-with-a-role-it-has-not.pcs': 'the XML does not have failure-timeout on the primitive',
   '21-both-halves-run-it.pcs': 'the XML has other resources in the groups',
   '24-one-group-for-all-volumes.pcs': 'the text has placeholders for names',
@@ -26,9 +26,9 @@ export async function cibTexts({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const names = readdirSync(folder)
     .filter(name => /\.(?:crm|pcs)$/.test(name))
     .sort()
-  const played = names.filter(name => !otherwise[name]).map(name => ({ name, ...compare(path.join(folder, name)) }))
+  const played = names.filter(name => !excluded[name]).map(name => ({ name, ...compare(path.join(folder, name)) }))
   const failures = played.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
-  const leftOut = names.flatMap(name => (otherwise[name] ? [{ name, reason: otherwise[name] }] : []))
+  const leftOut = names.flatMap(name => (excluded[name] ? [{ name, reason: excluded[name] }] : []))
   const looks = played.reduce((sum, one) => sum + one.looks, 0)
   return { suite, played: played.length, matched: played.length - failures.length, looks, failures, leftOut }
 }
@@ -41,11 +41,11 @@ function compare(file: string): { readonly looks: number; readonly lines: readon
   if (!text.root || !xml.root) return { looks: 0, lines: ['cannot be read'] }
   const [ours, theirs] = [factsOf(text.root), factsOf(xml.root)]
   const isWhole = file.endsWith('.crm')
-  const told = [...ours].filter(fact => isWhole || !assumed.test(fact))
+  const compared = [...ours].filter(fact => isWhole || !assumed.test(fact))
   const lines = [
     ...text.diagnostics.filter(one => one.code === 'CB008').map(one => `line ${one.span.line}: ${one.message}`),
-    ...told.filter(fact => !theirs.has(fact)).map(fact => `only in the text: ${fact}`),
+    ...compared.filter(fact => !theirs.has(fact)).map(fact => `only in the text: ${fact}`),
     ...[...theirs].filter(fact => isWhole && !ours.has(fact)).map(fact => `only in the XML: ${fact}`),
   ]
-  return { looks: told.length, lines }
+  return { looks: compared.length, lines }
 }

@@ -6,7 +6,7 @@ import * as words from '../../../src/formats/vocabulary.ts'
 export function randomFile(random: Random, keyfile: string): string {
   let lines = random.pick(goodFiles(keyfile)).split('\n')
   const changes = random.pick([1, 1, 1, 2, 3])
-  for (let i = 0; i < changes; i++) lines = random.pick(acts)(lines, random)
+  for (let i = 0; i < changes; i++) lines = random.pick(edits)(lines, random)
   return lines.join(random.chance(0.05) ? '\r\n' : '\n')
 }
 
@@ -26,7 +26,7 @@ function goodFiles(keyfile: string): readonly string[] {
   ]
 }
 
-type Act = (lines: readonly string[], random: Random) => string[]
+type Edit = (lines: readonly string[], random: Random) => string[]
 
 const vocabularies = {
   totem: words.totemWords,
@@ -41,10 +41,10 @@ const vocabularies = {
 }
 
 /** Adds an option to its section, or changes its value if the section already has it. */
-const setOption: Act = (lines, random) => {
+const setOption: Edit = (lines, random) => {
   const section = random.pick(Object.keys(vocabularies) as (keyof typeof vocabularies)[])
   const [key, kind] = random.pick(Object.entries(vocabularies[section].keys))
-  const opens = places(lines, line => line.trim() === `${section} {`)
+  const opens = indicesWhere(lines, line => line.trim() === `${section} {`)
   if (opens.length === 0) return [...lines]
   const open = random.pick(opens)
   const close = lines.findIndex((line, i) => i > open && line.trim() === '}')
@@ -54,7 +54,7 @@ const setOption: Act = (lines, random) => {
 }
 
 /** Rewrites an existing option with unusual quoting, spacing or punctuation. */
-const dress: Act = (lines, random) =>
+const reformat: Edit = (lines, random) =>
   change(lines, random, isKey, line => {
     const [key, value] = [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()]
     return random.pick([
@@ -70,7 +70,7 @@ const dress: Act = (lines, random) =>
     ])
   })
 
-const misspell: Act = (lines, random) =>
+const misspell: Edit = (lines, random) =>
   change(lines, random, isKey, line => {
     const [start, end] = [line.search(/\S/), line.indexOf(':')]
     const at = random.between(start, end - 1)
@@ -81,7 +81,7 @@ const misspell: Act = (lines, random) =>
     ])
   })
 
-const section: Act = (lines, random) =>
+const section: Edit = (lines, random) =>
   change(lines, random, isOpen, line =>
     random.pick([
       line.replace(' {', '{'),
@@ -93,8 +93,8 @@ const section: Act = (lines, random) =>
     ]),
   )
 
-const twice: Act = (lines, random) => {
-  const open = random.pick([...places(lines, isOpen), 0])
+const repeatSection: Edit = (lines, random) => {
+  const open = random.pick([...indicesWhere(lines, isOpen), 0])
   let [depth, end] = [0, open]
   for (; end < lines.length; end++) {
     depth += isOpen(lines[end] as string) ? 1 : lines[end]?.trim() === '}' ? -1 : 0
@@ -105,25 +105,25 @@ const twice: Act = (lines, random) => {
   return lines.toSpliced(end + 1, 0, ...changed)
 }
 
-const move: Act = (lines, random) => {
-  const from = random.pick([...places(lines, isKey), 0])
+const move: Edit = (lines, random) => {
+  const from = random.pick([...indicesWhere(lines, isKey), 0])
   const without = lines.toSpliced(from, 1)
   return without.toSpliced(random.between(0, without.length), 0, lines[from] as string)
 }
 
-const leaveOut: Act = (lines, random) => lines.toSpliced(random.between(0, lines.length - 1), 1)
-const repeat: Act = (lines, random) => {
+const leaveOut: Edit = (lines, random) => lines.toSpliced(random.between(0, lines.length - 1), 1)
+const repeat: Edit = (lines, random) => {
   const at = random.between(0, lines.length - 1)
   return lines.toSpliced(at, 0, lines[at] as string)
 }
-const addLine: Act = (lines, random) => {
+const addLine: Edit = (lines, random) => {
   const more = ['# a note', '', '\t', '  # token: 5 {', '// a note', '; a note', 'tuned_by: hand', '}', 'x {', '---']
   return lines.toSpliced(random.between(0, lines.length - 1), 0, random.pick(more))
 }
 
-const acts: readonly Act[] = [
+const edits: readonly Edit[] = [
   ...Array.from({ length: 10 }, () => setOption),
-  ...[dress, dress, misspell, section, twice, move, leaveOut, repeat, addLine],
+  ...[reformat, reformat, misspell, section, repeatSection, move, leaveOut, repeat, addLine],
 ]
 
 function change(
@@ -132,12 +132,12 @@ function change(
   which: (line: string) => boolean,
   into: (line: string) => string,
 ): string[] {
-  const all = places(lines, which)
+  const all = indicesWhere(lines, which)
   const at = all.length > 0 ? random.pick(all) : -1
   return lines.map((line, i) => (i === at ? into(line) : line))
 }
 
-function places(lines: readonly string[], which: (line: string) => boolean): number[] {
+function indicesWhere(lines: readonly string[], which: (line: string) => boolean): number[] {
   return lines.flatMap((line, i) => (which(line) ? [i] : []))
 }
 const isKey = (line: string) => /^\s*\w+:/.test(line)

@@ -9,7 +9,7 @@ export interface Verdict {
   readonly message: string
 }
 
-const patience = 10_000
+const timeoutMs = 10_000
 
 /** Runs `corosync -t`, which only validates the file. Resolves to `undefined` if corosync is not installed. */
 export function askCorosync(text: string, folder: string, name: string): Promise<Verdict | undefined> {
@@ -17,9 +17,9 @@ export function askCorosync(text: string, folder: string, name: string): Promise
   writeFileSync(file, text)
   return new Promise((resolve, reject) => {
     // corosync opens the configured log file relative to its working directory.
-    execFile('corosync', ['-t', '-c', file], { cwd: folder, timeout: patience }, (error, stdout, stderr) => {
+    execFile('corosync', ['-t', '-c', file], { cwd: folder, timeout: timeoutMs }, (error, stdout, stderr) => {
       if (error && 'code' in error && error.code === 'ENOENT') resolve(undefined)
-      else if (error?.killed) reject(new Error(`corosync -t has no answer to ${file} after ${patience} ms`))
+      else if (error?.killed) reject(new Error(`corosync -t has no answer to ${file} after ${timeoutMs} ms`))
       else resolve({ accepted: error === null, message: plain(`${stdout}${stderr}`) })
     })
   })

@@ -15,7 +15,7 @@ type Part = Pick<SuiteResult, 'matched' | 'played' | 'failures' | 'leftOut'> & {
  * recorded, or corosync is installed, both must accept or refuse the same files, except for the differences in `conf/explained.ts`.
  */
 export async function corosyncConf({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const parts = [...(corpus ? [loaded(corpus), ...judged(corpus)] : []), await randomFiles()]
+  const parts = [...(corpus ? [clusterFiles(corpus), ...recordedVerdicts(corpus)] : []), await randomFiles()]
   const sum = (of: (part: Part) => number) => parts.reduce((all, part) => all + of(part), 0)
   const noCorpus = { name: 'recorded files', reason: 'no corpus: give --corpus DIR or set MUSTER_CORPUS' }
   const result = {
@@ -32,7 +32,7 @@ export async function corosyncConf({ corpus }: SuiteOptions): Promise<SuiteResul
 }
 
 /** Checks that the files of clusters that ran are accepted. */
-function loaded(corpus: string): Part {
+function clusterFiles(corpus: string): Part {
   const files = ['corosync', 'vqsim'].flatMap(folder => {
     const below = path.join(corpus, folder)
     if (!existsSync(below)) return []
@@ -47,7 +47,7 @@ function loaded(corpus: string): Part {
 const ran: Verdict = { accepted: true, message: '' }
 
 /** Compares with the recorded verdicts of corosync 3.1.7. */
-function judged(corpus: string): Part[] {
+function recordedVerdicts(corpus: string): Part[] {
   return ['corosync-conf', 'confs-as-published'].flatMap(folder => {
     const table = path.join(corpus, folder, 'verdicts.tsv')
     if (!existsSync(table)) return []
@@ -71,18 +71,18 @@ async function randomFiles(): Promise<Part> {
   const keyfile = path.join(folder, 'key')
   writeFileSync(keyfile, Buffer.alloc(256, 7))
   try {
-    const files: Judged[] = []
+    const files: ConfCase[] = []
     // Each corosync process mostly waits for its logging, so several run in parallel.
-    const atOnce = 4
-    for (let i = 0; i < count; i += atOnce) {
-      const texts = Array.from({ length: Math.min(atOnce, count - i) }, (_, j) =>
+    const parallelism = 4
+    for (let i = 0; i < count; i += parallelism) {
+      const texts = Array.from({ length: Math.min(parallelism, count - i) }, (_, j) =>
         randomFile(random(seed).fork(i + j), keyfile),
       )
       const verdicts = await Promise.all(texts.map((text, j) => askCorosync(text, folder, `${i + j}`)))
       for (const [j, real] of verdicts.entries()) {
-        if (!real) return nobodyToAsk
+        if (!real) return withoutCorosync
         const name = `random file ${i + j} of seed ${seed}`
-        files.push({ name, text: texts[j] as string, real, shown: true })
+        files.push({ name, text: texts[j] as string, real, printText: true })
       }
     }
     return compare(files, `random files, seed ${seed}`)
@@ -91,23 +91,23 @@ async function randomFiles(): Promise<Part> {
   }
 }
 
-const nobodyToAsk: Part = {
+const withoutCorosync: Part = {
   ...{ matched: 0, played: 0, failures: [] },
   leftOut: [{ name: 'random files', reason: 'there is no corosync here' }],
 }
 
-interface Judged {
+interface ConfCase {
   readonly name: string
   readonly text: string
   readonly real: Verdict
   /** A failure includes the text of the file, since it is stored nowhere else. */
-  readonly shown?: boolean
+  readonly printText?: boolean
 }
 
-function compare(files: readonly Judged[], what: string): Part {
+function compare(files: readonly ConfCase[], what: string): Part {
   const failures: { name: string; lines: string[] }[] = []
   const reasons = new Map<string, { reason: string; count: number }>()
-  for (const { name, text, real, shown } of files) {
+  for (const { name, text, real, printText } of files) {
     const { conf, diagnostics } = readCorosyncConf(text, name)
     if ((conf !== undefined) === real.accepted) continue
     const errors = diagnostics.filter(one => one.severity === 'error')
@@ -119,11 +119,11 @@ function compare(files: readonly Judged[], what: string): Part {
     }
     const lines = errors.map(one => `${one.span.line}:${one.span.column} ${one.code} ${one.message}`)
     const verdict = real.accepted ? 'corosync accepts it' : `corosync refuses it: ${real.message}`
-    failures.push({ name, lines: [verdict, ...lines, ...(shown ? text.split('\n') : [])] })
+    failures.push({ name, lines: [verdict, ...lines, ...(printText ? text.split('\n') : [])] })
   }
   const leftOut = [...reasons].map(([name, { reason, count }]) => ({ name: `${count} × ${name}`, reason }))
-  const apart = [...reasons.values()].reduce((sum, { count }) => sum + count, 0)
-  const played = files.length - apart
+  const excused = [...reasons.values()].reduce((sum, { count }) => sum + count, 0)
+  const played = files.length - excused
   const matched = played - failures.length
-  return { matched, played, failures, leftOut, told: `${what}: ${matched} of ${files.length}, ${apart} explained` }
+  return { matched, played, failures, leftOut, told: `${what}: ${matched} of ${files.length}, ${excused} explained` }
 }

@@ -5,12 +5,12 @@ import { loadSpecs } from '../../../src/specs/load.ts'
 import { wireLawsOf } from '../../checker/captures/judge.ts'
 import { type CaptureExplanation, explainCapture } from '../../checker/explain/explain.ts'
 import { totals } from '../../checker/explain/report.ts'
-import { captureFiles, datagramsOf, drawn, mutants, read, type Source } from '../captures/suite.ts'
+import { captureFiles, datagramsOf, generateMutants, mutantCount, read, type Source } from '../captures/suite.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { expectedOf } from './expected.ts'
 
 /** Refuting a mutant takes about two seconds, so three of each kind are tried. MUSTER_TIMES=10 tries all. */
-const tried = Math.min(mutants, 21 * Number(process.env.MUSTER_TIMES ?? 1))
+const sampleSize = Math.min(mutantCount, 21 * Number(process.env.MUSTER_TIMES ?? 1))
 
 /**
  * Tests that the Totem machine reproduces the packets of every real capture in the corpus, except as listed in `expected.ts`, and that it
@@ -27,52 +27,52 @@ export async function explain({ corpus }: SuiteOptions): Promise<SuiteResult> {
     return one.datagrams > 0 ? [{ name, one }] : []
   })
   if (explained.length === 0) return skipped(suite, `no capture of corosync below ${corpus}`)
-  const less = explained.flatMap(({ name, one }) => {
-    const lines = fallsShort(name, one)
+  const regressed = explained.flatMap(({ name, one }) => {
+    const lines = regressions(name, one)
     return lines.length > 0 ? [{ name, lines }] : []
   })
   // A mutant proves nothing if its original capture is not explained either.
   const sources = explained
     .filter(({ one }) => one.judgement === 'explained')
     .map(({ name }) => ({ name, datagrams: () => datagramsOf(corpus, name) }))
-  const caught = caughtOf(sources, evs, new Map(explained.map(({ name, one }) => [name, stopsOf(one)])))
+  const caught = replayMutants(sources, evs, new Map(explained.map(({ name, one }) => [name, stopsOf(one)])))
   const missed = caught.filter(({ after }) => after === undefined)
   const sums = explained.map(({ one }) => totals(one))
   const whole = explained.filter(({ one }) => one.judgement === 'explained').length
   return {
     suite,
-    matched: explained.length - less.length - missed.length,
+    matched: explained.length - regressed.length - missed.length,
     played: explained.length,
     looks: sums.reduce((sum, { explained: count }) => sum + count, 0),
-    failures: [...less, ...missed.map(({ name }) => ({ name, lines: ['it is explained, although it is wrong'] }))],
+    failures: [...regressed, ...missed.map(({ name }) => ({ name, lines: ['it is explained, although it is wrong'] }))],
     leftOut: explained.flatMap(({ name, one }) => {
-      const reason = sayStops(one)
+      const reason = formatStops(one)
       return reason ? [{ name, reason }] : []
     }),
     told: [
-      `${whole} of ${explained.length} captures explained to the end, and ${sayPackets(sums)}`,
-      ...sayCaught(caught),
+      `${whole} of ${explained.length} captures explained to the end, and ${formatPackets(sums)}`,
+      ...formatCaught(caught),
     ],
   }
 }
 
 /** Lists where the result is worse than `expected.ts` allows. */
-function fallsShort(name: string, one: CaptureExplanation): string[] {
+function regressions(name: string, one: CaptureExplanation): string[] {
   const { explained, packets } = totals(one)
   const { atLeast = packets, stops = 0 } = expectedOf(name) ?? {}
   const stopped = one.nodes.reduce((sum, node) => sum + node.stopped, 0)
   return [
     ...(explained < atLeast ? [`${explained} of ${packets} packets explained, which were ${atLeast}`] : []),
-    ...(stopped > stops ? [`${stopped} places that are not explained, which were ${stops}: ${sayStops(one)}`] : []),
+    ...(stopped > stops ? [`${stopped} places that are not explained, which were ${stops}: ${formatStops(one)}`] : []),
   ]
 }
 
-function sayStops({ nodes }: CaptureExplanation): string {
+function formatStops({ nodes }: CaptureExplanation): string {
   const all = nodes.flatMap(({ stops }) => stops)
   return all.map(({ node, seen }) => `node ${node} at packet ${seen.datagram.index}, ${seen.message.kind}`).join('; ')
 }
 
-function sayPackets(sums: readonly { explained: number; packets: number }[]): string {
+function formatPackets(sums: readonly { explained: number; packets: number }[]): string {
   const sum = (of: (one: { explained: number; packets: number }) => number) =>
     sums.reduce((all, one) => all + of(one), 0)
   return `${sum(one => one.explained)} of ${sum(one => one.packets)} packets that nodes sent`
@@ -91,13 +91,13 @@ interface Caught {
 }
 
 /** Replays mutants of these captures. `ends` holds the packets at which each original already fails; those are ignored. */
-function caughtOf(
+function replayMutants(
   sources: readonly Source[],
   evs: AnyMachine,
   ends: ReadonlyMap<string, ReadonlySet<number>>,
 ): Caught[] {
   const caught: Caught[] = []
-  for (const { kind, name, source, mutated } of drawn(sources, tried)) {
+  for (const { kind, name, source, mutated } of generateMutants(sources, sampleSize)) {
     if (!mutated || source === undefined) continue
     const isNew = (packet: number) => !ends.get(source)?.has(packet)
     const found = explainCapture(
@@ -112,16 +112,16 @@ function caughtOf(
 }
 
 /** A fault may be detectable only by its consequences, so this many later packets are replayed too. */
-const mostBehind = 1_000
+const lookahead = 1_000
 
 function* upTo(datagrams: readonly Datagram[], shown: number): Generator<Datagram> {
   for (const one of datagrams) {
-    if (one.index > shown + mostBehind) return
+    if (one.index > shown + lookahead) return
     yield one
   }
 }
 
-function sayCaught(all: readonly Caught[]): string[] {
+function formatCaught(all: readonly Caught[]): string[] {
   const of = (some: readonly Caught[]) => {
     const after = some.flatMap(one => (one.after === undefined ? [] : [one.after])).sort((a, b) => a - b)
     const atOnce = after.filter(packets => packets <= 0).length

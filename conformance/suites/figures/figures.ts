@@ -7,7 +7,7 @@ import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
 import { Cluster } from '../services/cluster.ts'
-import { idle, large, type Note, type Row, start } from './rows.ts'
+import { idle, large, type Report, type Row, start } from './rows.ts'
 import { installAgents, workload } from './workload.ts'
 
 const rows: Readonly<Record<string, Row>> = { idle, start, large }
@@ -34,14 +34,14 @@ export async function benchBesidePacemaker(line: (what: string, value: string) =
 }
 
 /** Runs one benchmark. The lab's folder is kept after a failure, and with MUSTER_VERBOSE. */
-async function measure(stack: Stack, row: Row, note: Note): Promise<void> {
+async function measure(stack: Stack, row: Row, report: Report): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-figures-'))
   const lab = new Lab(folder, 3)
   try {
     installAgents(lab)
     const cluster = new Cluster(lab, stack)
     await cluster.up(workload(0, 'Light'))
-    await row(cluster, note)
+    await row(cluster, report)
   } catch (error) {
     throw new Error(`${(error as Error).message}; the logs are in ${folder}`)
   } finally {

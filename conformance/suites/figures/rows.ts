@@ -3,69 +3,69 @@ import type { Cluster } from '../services/cluster.ts'
 import { type Usage, usedDuring } from './usage.ts'
 import { type Agent, activeCount, fencingToStart, workload } from './workload.ts'
 
-export type Note = (figure: string, value: number) => void
+export type Report = (figure: string, value: number) => void
 
 /** A benchmark, which starts with three idle nodes and a fence device. */
-export type Row = (cluster: Cluster, note: Note) => Promise<void>
+export type Row = (cluster: Cluster, report: Report) => Promise<void>
 
 const idleSeconds = Number(process.env.MUSTER_IDLE_SECONDS ?? 60)
 /** A real device takes seconds. With 0, the figure is how long the peers of the fencing node need for their own transition graphs. */
 const fenceMs = Number(process.env.MUSTER_FENCE_MS ?? 1000)
-const patienceSeconds = 1800
+const timeoutSeconds = 1800
 
-export async function idle(cluster: Cluster, note: Note, what = 'idle'): Promise<void> {
+export async function idle(cluster: Cluster, report: Report, what = 'idle'): Promise<void> {
   await sleep(15_000)
   const { cpuSeconds, pssMib } = await usedDuring(cluster.hosts, () => sleep(idleSeconds * 1000))
-  note(`${what}: % of a core`, (100 * cpuSeconds) / idleSeconds)
-  note(`${what}: PSS, MiB`, pssMib)
+  report(`${what}: % of a core`, (100 * cpuSeconds) / idleSeconds)
+  report(`${what}: PSS, MiB`, pssMib)
 }
 
 /** Starts 400 resources; then a node loses its power. */
-export async function start(cluster: Cluster, note: Note): Promise<void> {
-  await started(cluster, note, 400, 'Timed')
-  if (idleSeconds > 0) await idle(cluster, note, 'idle with 400')
+export async function start(cluster: Cluster, report: Report): Promise<void> {
+  await started(cluster, report, 400, 'Timed')
+  if (idleSeconds > 0) await idle(cluster, report, 'idle with 400')
   cluster.lab.power.latency = fenceMs
-  await recovered(cluster, note, 400)
-  note('400: fencing done to first start, ms', fencingToStart(cluster.lab))
+  await recovered(cluster, report, 400)
+  report('400: fencing done to first start, ms', fencingToStart(cluster.lab))
 }
 
 /** Starts 5,000, changes one, and loses a node, which returns after it has missed a change. */
-export async function large(cluster: Cluster, note: Note): Promise<void> {
+export async function large(cluster: Cluster, report: Report): Promise<void> {
   const { first, last, hosts, lab } = cluster
   const count = Number(process.env.MUSTER_RESOURCES ?? 5000)
   const change = async (value: string): Promise<void> => {
-    const words = ['-t', 'crm_config', '-n', 'figure', '-v', value]
-    const set = () => first.run(`${cluster.stack.tools}/crm_attribute`, ...words)
+    const args = ['-t', 'crm_config', '-n', 'figure', '-v', value]
+    const set = () => first.run(`${cluster.stack.tools}/crm_attribute`, ...args)
     await cluster.until('the change is acknowledged', async () => (await set()).ok)
   }
   // Only the node that times out first logs a lost token, but all nodes log the new ring.
   const rings = (): number => first.log(`${cluster.stack.daemons[0]}.log`).match(newRing)?.length ?? 0
   const ringsBefore = rings()
-  await started(cluster, note, count, 'Light')
+  await started(cluster, report, count, 'Light')
   // The minimum of three runs is reported, since monitors and the CIB copy that is written once a minute add noise.
   const changes: Usage[] = []
   // Nodes read the XML of a large CIB after they have acknowledged it.
   for (const value of ['first', 'second', 'third'])
     changes.push(await usedDuring(hosts, () => change(value).then(() => sleep(1000))))
   const least = (name: keyof Usage): number => Math.min(...changes.map(one => one[name]))
-  note(`${count}: a change, KiB sent a node`, least('sent') / 1024)
-  note(`${count}: a change, KiB written a node`, least('written') / 1024)
-  note(`${count}: a change, CPU s a node`, least('cpuSeconds'))
-  note(`${count}: PSS, MiB`, least('pssMib'))
-  await recovered(cluster, note, count)
+  report(`${count}: a change, KiB sent a node`, least('sent') / 1024)
+  report(`${count}: a change, KiB written a node`, least('written') / 1024)
+  report(`${count}: a change, CPU s a node`, least('cpuSeconds'))
+  report(`${count}: PSS, MiB`, least('pssMib'))
+  await recovered(cluster, report, count)
   await change('missed')
   const began = performance.now()
   await cluster.start(last)
   await settled(cluster)
-  note(`${count}: a node rejoins, s`, (performance.now() - began) / 1000)
+  report(`${count}: a node rejoins, s`, (performance.now() - began) / 1000)
   cluster.expect('all resources are still active', activeCount(lab) === count)
   cluster.expect('no other node was fenced', lab.power.requests.length === 1)
-  note(`${count}: new rings (two are due: the power loss, and the return)`, rings() - ringsBefore)
+  report(`${count}: new rings (two are due: the power loss, and the return)`, rings() - ringsBefore)
 }
 
 const newRing = /A new membership|formed ring/g
 
-async function started(cluster: Cluster, note: Note, count: number, agent: Agent): Promise<void> {
+async function started(cluster: Cluster, report: Report, count: number, agent: Agent): Promise<void> {
   const began = performance.now()
   const { cpuSeconds } = await usedDuring(cluster.hosts, async () => {
     // On a busy machine the request may time out, so it is retried.
@@ -73,21 +73,21 @@ async function started(cluster: Cluster, note: Note, count: number, agent: Agent
     await cluster.until('the CIB is replaced', replace)
     await allActive(cluster, count)
   })
-  note(`start of ${count}: CPU s a node`, cpuSeconds)
-  note(`start of ${count}: s`, (performance.now() - began) / 1000)
+  report(`start of ${count}: CPU s a node`, cpuSeconds)
+  report(`start of ${count}: s`, (performance.now() - began) / 1000)
   await settled(cluster)
 }
 
-async function recovered(cluster: Cluster, note: Note, count: number): Promise<void> {
+async function recovered(cluster: Cluster, report: Report, count: number): Promise<void> {
   const began = performance.now()
   await cluster.powerOff(cluster.last)
   await allActive(cluster, count)
-  note(`${count}: power loss until all run again, s`, (performance.now() - began) / 1000)
+  report(`${count}: power loss until all run again, s`, (performance.now() - began) / 1000)
   await settled(cluster)
 }
 
 function allActive(cluster: Cluster, count: number): Promise<void> {
-  return cluster.until(`${count} resources are active`, () => activeCount(cluster.lab) === count, patienceSeconds)
+  return cluster.until(`${count} resources are active`, () => activeCount(cluster.lab) === count, timeoutSeconds)
 }
 
 /** Waits until the cluster is idle. It polls rarely, since the status of a large cluster costs the daemons CPU time. */
@@ -98,5 +98,5 @@ function settled(cluster: Cluster): Promise<void> {
     const status = await cluster.stack.status(cluster.first)
     return status?.idle === true && status.members.length === powered.length
   }
-  return cluster.until('the cluster is idle', isIdle, patienceSeconds)
+  return cluster.until('the cluster is idle', isIdle, timeoutSeconds)
 }

@@ -13,30 +13,30 @@ type Step =
   | 'whole'
 
 /** Detects an inconsistency in the quorum status of the nodes. */
-type Odd = (all: readonly Seen[]) => boolean
+type Anomaly = (all: readonly Seen[]) => boolean
 
 const inOneView = (a: Seen, b: Seen) => a.members.join() === b.members.join()
 const pairs = (all: readonly Seen[]) => all.flatMap((a, i) => all.slice(i + 1).map(b => [a, b] as const))
 
 /** Holds if members of one view disagree on whether it is quorate, or if two different views are quorate. */
-const actsApart: Odd = all =>
+const quorateConflict: Anomaly = all =>
   pairs(all).some(([a, b]) => (inOneView(a, b) ? a.quorate !== b.quorate : a.quorate && b.quorate))
 
 /** Holds if members of one view require different numbers of votes for quorum. */
-const countsApart: Odd = all => pairs(all).some(([a, b]) => inOneView(a, b) && a.quorum !== b.quorum)
+const quorumsDiffer: Anomaly = all => pairs(all).some(([a, b]) => inOneView(a, b) && a.quorum !== b.quorum)
 
 /** Runs the steps on `size` nodes with allow_downscale, waiting for stable rings after each, and then checks for the anomaly. */
-function history(
+function runSteps(
   token: number,
   { size, options = [] }: { readonly size: number; readonly options?: readonly string[] },
   steps: readonly Step[],
-  isOdd: Odd,
+  hasAnomaly: Anomaly,
 ): Promise<Played> {
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
   const ring = new Ring(nodes, [], { token, quorum: ['allow_downscale: 1', ...options] })
   return on(ring, [], async () => {
     for (const step of steps) {
-      await taken(ring, step)
+      await applyStep(ring, step)
       await ring.parted()
       await pause(600)
     }
@@ -44,13 +44,13 @@ function history(
     const quorums = [...seen].sort(([a], [b]) => a - b).map(([, one]) => one.quorum)
     const up = [...ring.members.values()].filter(one => one.up()).length
     return {
-      shown: seen.size === up && isOdd([...seen.values()]),
+      shown: seen.size === up && hasAnomaly([...seen.values()]),
       said: `${votesOf(seen)}, by a quorum of ${quorums.join(' ')}`,
     }
   })
 }
 
-async function taken(ring: Ring, step: Step): Promise<void> {
+async function applyStep(ring: Ring, step: Step): Promise<void> {
   if (step === 'whole') return ring.heal()
   if ('boot' in step) for (const node of step.boot) ring.of(node).start()
   else if ('split' in step) ring.split(...step.split)
@@ -66,17 +66,17 @@ const leavesAndComesBack = (node: number): readonly Step[] => [{ leave: node }, 
 const inTurn = (...nodes: readonly number[]): readonly Step[] => nodes.map(one)
 
 /** Findings with allow_downscale: a node that saw another leave cleanly expects fewer votes than a node that did not. */
-export const downscaled: readonly Finding[] = [
+export const downscaleFindings: readonly Finding[] = [
   {
     name: 'allow_downscale, three of four nodes, one leaves and comes back: one view counts by two quorums',
     always: false,
-    play: token => history(token, { size: 4 }, [{ boot: [1, 2, 3] }, ...leavesAndComesBack(3)], countsApart),
+    play: token => runSteps(token, { size: 4 }, [{ boot: [1, 2, 3] }, ...leavesAndComesBack(3)], quorumsDiffer),
   },
   {
     name: 'allow_downscale, four nodes, one leaves and comes back, halves: both act, or one view disagrees',
     always: false,
     play: token =>
-      history(
+      runSteps(
         token,
         { size: 4 },
         [
@@ -91,14 +91,14 @@ export const downscaled: readonly Finding[] = [
             ],
           },
         ],
-        actsApart,
+        quorateConflict,
       ),
   },
   {
     name: 'allow_downscale, four nodes of which one leaves, one is cut off for a while: one view counts by two quorums',
     always: false,
     play: token =>
-      history(
+      runSteps(
         token,
         { size: 4 },
         [
@@ -112,14 +112,14 @@ export const downscaled: readonly Finding[] = [
           },
           'whole',
         ],
-        countsApart,
+        quorumsDiffer,
       ),
   },
   {
     name: 'allow_downscale, six nodes of which one leaves, one is cut off for a while: one view counts by two quorums',
     always: true,
     play: token =>
-      history(
+      runSteps(
         token,
         { size: 6 },
         [
@@ -133,21 +133,21 @@ export const downscaled: readonly Finding[] = [
           },
           'whole',
         ],
-        countsApart,
+        quorumsDiffer,
       ),
   },
   {
     name: 'allow_downscale, four nodes, one of two leaves, a third boots, it comes back and the third dies: one view disagrees',
     always: false,
     play: token =>
-      history(token, { size: 4 }, [{ boot: [1, 2] }, { leave: 1 }, one(3), one(1), { kill: 3 }], actsApart),
+      runSteps(token, { size: 4 }, [{ boot: [1, 2] }, { leave: 1 }, one(3), one(1), { kill: 3 }], quorateConflict),
   },
   {
     // The ids are chosen so that the messages of each ring are delivered from the lowest id upwards.
     name: 'allow_downscale, seven nodes, one of three leaves and comes back, five boot, three and four: both act, or one view disagrees',
     always: false,
     play: token =>
-      history(
+      runSteps(
         token,
         { size: 7 },
         [
@@ -162,25 +162,25 @@ export const downscaled: readonly Finding[] = [
           },
           ...inTurn(6, 7),
         ],
-        actsApart,
+        quorateConflict,
       ),
   },
   {
     name: 'wait_for_all and allow_downscale, six nodes, one of two leaves and comes back, two more boot: one of four acts',
     always: true,
     play: token =>
-      history(
+      runSteps(
         token,
         { size: 6, options: ['wait_for_all: 1'] },
         [{ boot: [1, 2] }, ...leavesAndComesBack(1), ...inTurn(3, 4)],
-        actsApart,
+        quorateConflict,
       ),
   },
   {
     name: 'wait_for_all and allow_downscale, five nodes, one of two leaves and comes back, a third boots, two and three: both act, or one view disagrees',
     always: false,
     play: token =>
-      history(
+      runSteps(
         token,
         { size: 5, options: ['wait_for_all: 1'] },
         [
@@ -195,18 +195,18 @@ export const downscaled: readonly Finding[] = [
           },
           ...inTurn(4, 5),
         ],
-        actsApart,
+        quorateConflict,
       ),
   },
   {
     name: 'two_node, wait_for_all and allow_downscale, six nodes, one of two leaves and comes back, one more boots: it acts alone',
     always: false,
     play: token =>
-      history(
+      runSteps(
         token,
         { size: 6, options: ['two_node: 1', 'wait_for_all: 1'] },
         [{ boot: [2, 3] }, ...leavesAndComesBack(3), one(1)],
-        actsApart,
+        quorateConflict,
       ),
   },
 ]

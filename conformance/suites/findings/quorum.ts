@@ -4,7 +4,7 @@ import { Ring } from '../../lab/ring.ts'
 import { on, type Played, votesOf } from '../live/played.ts'
 
 /** Three of five nodes boot. With the configured six expected votes they would have no majority, but that setting is ignored. */
-export function unheard(token: number): Promise<Played> {
+export function expectedVotesIgnored(token: number): Promise<Played> {
   const ring = new Ring([1, 2, 3, 4, 5], [], { token, quorum: ['expected_votes_tracking: 1', 'expected_votes: 6'] })
   return on(ring, [1, 2, 3], async () => {
     await ring.settled()
@@ -54,7 +54,7 @@ export function unreachedDevice(token: number): Promise<Played> {
 }
 
 /** Runs four nodes with wait_for_all and a one-vote device. `early` boot first; `vote` makes the device vote on the given nodes. */
-function waiting(
+function withWaitForAll(
   token: number,
   early: readonly number[],
   play: (ring: Ring, vote: (...nodes: readonly number[]) => Promise<ReadonlyMap<number, Seen>>) => Promise<boolean>,
@@ -77,19 +77,19 @@ function waiting(
 
 /** Node 2 never boots, but the device's vote ends wait_for_all on the other three. */
 export function deviceForAbsent(token: number): Promise<Played> {
-  return waiting(token, [1, 3, 4], async (ring, vote) => {
+  return withWaitForAll(token, [1, 3, 4], async (ring, vote) => {
     ring.split([1, 3, 4], [2])
     await pause(500)
     const before = await ring.parted()
     const after = await vote(1, 3, 4)
-    const act = (seen: ReadonlyMap<number, Seen>) => [1, 3, 4].map(node => seen.get(node)?.quorate === true)
-    return !act(before).includes(true) && !act(after).includes(false)
+    const quorateFlags = (seen: ReadonlyMap<number, Seen>) => [1, 3, 4].map(node => seen.get(node)?.quorate === true)
+    return !quorateFlags(before).includes(true) && !quorateFlags(after).includes(false)
   })
 }
 
 /** After all nodes have met, node 2 is isolated, and node 1 restarts and joins nodes 3 and 4. Only node 1 becomes quorate. */
 export function deviceForAway(token: number): Promise<Played> {
-  return waiting(token, [1, 2, 3, 4], async (ring, vote) => {
+  return withWaitForAll(token, [1, 2, 3, 4], async (ring, vote) => {
     await ring.settled()
     ring.of(1).signal('SIGKILL')
     await ring.of(1).gone()
@@ -98,8 +98,8 @@ export function deviceForAway(token: number): Promise<Played> {
     ring.of(1).start()
     await ring.parted()
     const seen = await vote(1, 3, 4)
-    const acts = (node: number) => seen.get(node)?.quorate === true
-    return acts(1) && ![2, 3, 4].some(acts) && seen.get(1)?.members.join() === '1,3,4'
+    const isQuorate = (node: number) => seen.get(node)?.quorate === true
+    return isQuorate(1) && ![2, 3, 4].some(isQuorate) && seen.get(1)?.members.join() === '1,3,4'
   })
 }
 
@@ -228,8 +228,8 @@ export function windowsEnd(token: number): Promise<Played> {
 
 /** Returns when the log last reports this vote total, in milliseconds since midnight, or NaN if it never does. */
 function lastCount(log: string, votes: number): number {
-  const told = [...log.matchAll(/ (\d+):(\d+):(\d+)\.(\d+) .*\[VOTEQ *\] total_votes=(\d+),/g)]
-  const last = told.findLast(([, , , , , total]) => Number(total) === votes)
+  const logged = [...log.matchAll(/ (\d+):(\d+):(\d+)\.(\d+) .*\[VOTEQ *\] total_votes=(\d+),/g)]
+  const last = logged.findLast(([, , , , , total]) => Number(total) === votes)
   const [hours = NaN, minutes = NaN, seconds = NaN, ms = NaN] = (last ?? []).slice(1, 5).map(Number)
   return ((hours * 60 + minutes) * 60 + seconds) * 1000 + ms
 }
@@ -238,7 +238,7 @@ function lastCount(log: string, votes: number): number {
  * Three nodes use wait_for_all, last_man_standing and auto_tie_breaker. Node 3 dies, the window expires, nodes 1 and 2 are partitioned,
  * the window expires again, and node 3 restarts and joins node 2. Both partitions are then quorate.
  */
-export function lastTwice(token: number): Promise<Played> {
+export function twoLastMenStanding(token: number): Promise<Played> {
   const nodes = [1, 2, 3]
   const standing = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
   const ring = new Ring(nodes, [], { token, quorum: ['wait_for_all: 1', 'auto_tie_breaker: 1', ...standing] })
@@ -286,14 +286,14 @@ export function splits(
     const said = groups
       .map(group => group.map(node => `${node}${seen.get(node)?.quorate ? '+' : '-'}`).join(' '))
       .join(' | ')
-    const acting = groups.filter(group => group.some(node => seen.get(node)?.quorate)).length
+    const quorateGroups = groups.filter(group => group.some(node => seen.get(node)?.quorate)).length
     const apart = groups.some(group => new Set(group.map(node => seen.get(node)?.quorate)).size > 1)
-    return { shown: seen.size === size && (acting > 1 || apart), said }
+    return { shown: seen.size === size && (quorateGroups > 1 || apart), said }
   })
 }
 
 /** A lone node of three with wait_for_all becomes quorate with one expected vote. Cancelling wait_for_all then undoes that. */
-export function takenBack(token: number): Promise<Played> {
+export function cancelWaitResetsVotes(token: number): Promise<Played> {
   const ring = new Ring([1, 2, 3], [], { token, quorum: ['wait_for_all: 1'] })
   return on(ring, [1], async () => {
     await ring.settled()
@@ -306,11 +306,11 @@ export function takenBack(token: number): Promise<Played> {
     const after = await alone.see()
     return {
       shown: before?.quorate === true && before.expected === 1 && after?.expected === 3 && !after.quorate,
-      said: `expected ${before?.expected}, ${word(before)}, then ${after?.expected}, ${word(after)}`,
+      said: `expected ${before?.expected}, ${quorumState(before)}, then ${after?.expected}, ${quorumState(after)}`,
     }
   })
 }
 
-function word(seen: Seen | undefined): string {
+function quorumState(seen: Seen | undefined): string {
   return seen?.quorate ? 'quorate' : 'not quorate'
 }

@@ -5,18 +5,18 @@ import { missingHere } from '../../lab/namespaces.ts'
 import { Ring } from '../../lab/ring.ts'
 import { type Finding, on, type Played } from '../live/played.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { downscaled } from './downscale.ts'
+import { downscaleFindings } from './downscale.ts'
 import {
   deviceForAbsent,
   deviceForAway,
   deviceForgotten,
   deviceLost,
   deviceUnreachedTwice,
-  lastTwice,
+  twoLastMenStanding,
   oddWithDevice,
   splits,
-  takenBack,
-  unheard,
+  cancelWaitResetsVotes,
+  expectedVotesIgnored,
   unreachedDevice,
   windowsEnd,
 } from './quorum.ts'
@@ -28,7 +28,7 @@ const rounds = Number(process.env.MUSTER_ROUNDS ?? 1)
 const tokens = (process.env.MUSTER_TOKENS ?? '300').split(',').map(Number)
 
 /** The name prefixes of the findings that run by default, one of each kind. They depend on corosync, not on Muster's code. */
-const telling = [
+const defaultFindings = [
   'a message let go of',
   'auto_tie_breaker, four nodes, two splits',
   'last_man_standing, four nodes, two splits',
@@ -44,12 +44,12 @@ const all: readonly Finding[] = [
   {
     name: 'a message let go of when the token comes twice: one of two companions never gets it',
     always: true,
-    play: token => letGo(token, true, { 2: true, 3: false }),
+    play: token => earlyRelease(token, true, { 2: true, 3: false }),
   },
   {
     name: 'the same token once: both get it',
     always: true,
-    play: token => letGo(token, false, { 2: true, 3: true }),
+    play: token => earlyRelease(token, false, { 2: true, 3: true }),
   },
   {
     name: 'four nodes whose links flap: joins that are answered for ever, and no ring',
@@ -152,19 +152,19 @@ const all: readonly Finding[] = [
   {
     name: 'wait_for_all, auto_tie_breaker and last_man_standing, one of three nodes dies, a split, it comes back: both parts act',
     always: true,
-    play: token => lastTwice(token),
+    play: token => twoLastMenStanding(token),
   },
   {
     name: 'expected_votes_tracking: the six votes to expect of five nodes are not heard, and three act',
     always: true,
-    play: token => unheard(token),
+    play: token => expectedVotesIgnored(token),
   },
   {
     name: 'an end to wait_for_all, one of three nodes alone that acts with one vote expected: three are again, and it stops',
     always: true,
-    play: token => takenBack(token),
+    play: token => cancelWaitResetsVotes(token),
   },
-  ...downscaled,
+  ...downscaleFindings,
   {
     name: 'wait_for_all with auto_tie_breaker, three nodes, two splits: both parts act, or one view disagrees',
     always: false,
@@ -238,7 +238,7 @@ export async function findings(): Promise<SuiteResult> {
   if (missing !== undefined) return skipped('findings', missing)
   const failures: { name: string; lines: string[] }[] = []
   const told: string[] = []
-  const wanted = all.filter(({ name }) => new RegExp(chosen ?? `^(${telling.join('|')})`).test(name))
+  const wanted = all.filter(({ name }) => new RegExp(chosen ?? `^(${defaultFindings.join('|')})`).test(name))
   for (const { name, always, play } of wanted)
     for (const token of tokens) {
       const results: Played[] = []
@@ -259,11 +259,11 @@ export async function findings(): Promise<SuiteResult> {
  * token to node 2 if `twice` is set. Then node 1 is isolated. Virtual synchrony requires that node 3 recovers the message from node 2,
  * since both come from the same ring.
  */
-function letGo(token: number, twice: boolean, expected: { readonly 2: boolean; readonly 3: boolean }): Promise<Played> {
+function earlyRelease(token: number, twice: boolean, expected: { readonly 2: boolean; readonly 3: boolean }): Promise<Played> {
   const ring = new Ring([1, 2, 3], [], { token })
   return on(ring, [1, 2, 3], async () => {
     await ring.settled()
-    const people = [
+    const clients = [
       await ring.of(1).person('found'),
       await ring.of(2).person('found'),
       await ring.of(3).person('found'),
@@ -273,13 +273,13 @@ function letGo(token: number, twice: boolean, expected: { readonly 2: boolean; r
     ring.network.drop(1, 3, '-p', 'udp', '!', '--sport', '5405')
     ring.network.drop(2, 3, ...tokenOf(next))
     if (!twice) ring.network.once(1, 2, ...tokenOf(next))
-    people[0]?.send(Buffer.from('said once'))
+    clients[0]?.send(Buffer.from('said once'))
     await pause(token * 0.7)
     ring.split([1], [2, 3])
     ring.network.loss(0)
     const seen = await ring.parted()
     await pause(500)
-    const [, second, third] = people.map(one => one.told.some(word => word.endsWith(' says said once')))
+    const [, second, third] = clients.map(one => one.told.some(line => line.endsWith(' says said once')))
     return {
       shown: second === expected[2] && third === expected[3] && seen.size === 3,
       said: `2 ${second ? 'has' : 'has not'}, 3 ${third ? 'has' : 'has not'}`,
@@ -302,7 +302,7 @@ function joinStorm(token: number): Promise<Played> {
     await ring.parted()
     // Node 1 learns of all four nodes, and soon after that two peers know them too. Then it declares the third peer failed.
     const known = await ring.network.watch(1, `${joins} and udp[25] = 4`, 5000)
-    const gaveUp = await ring.network.watch(1, `${joins} and udp[29] = 1`, 8000)
+    const declaredFailed = await ring.network.watch(1, `${joins} and udp[29] = 1`, 8000)
     ring.network.part([
       [1, 3],
       [2, 4],
@@ -310,7 +310,7 @@ function joinStorm(token: number): Promise<Played> {
     await known.seen
     await pause(consensus * 0.3)
     ring.split(...nodes.map(node => [node]))
-    await gaveUp.seen
+    await declaredFailed.seen
     ring.heal()
     await pause(10 * (token + consensus))
     const before = ring.network.sent(1)

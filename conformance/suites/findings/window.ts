@@ -47,14 +47,14 @@ export function windowInNewView(token: number): Promise<Played> {
 
 /** Returns the time and size of the last ring in a node's log. */
 function formed(ring: Ring, node: number): { readonly at: number; readonly members: number } | undefined {
-  const told = [
+  const logged = [
     ...ring
       .of(node)
       .log()
       .matchAll(/ (\d+):(\d+):(\d+)\.(\d+) .*Sync members\[(\d+)\]/g),
   ].at(-1)
-  if (!told) return undefined
-  const [hours = 0, minutes = 0, seconds = 0, ms = 0, members = 0] = told.slice(1).map(Number)
+  if (!logged) return undefined
+  const [hours = 0, minutes = 0, seconds = 0, ms = 0, members = 0] = logged.slice(1).map(Number)
   return { at: ((hours * 60 + minutes) * 60 + seconds) * 1000 + ms, members }
 }
 

@@ -28,7 +28,7 @@ import {
 } from '../../checker/logs/testing/logs.ts'
 import { mutations } from './mutate.ts'
 import { asNodeLogs, asSyslog, textOf } from './recorded.ts'
-import { type Run, tried } from './suite.ts'
+import { type Run, checkMutants } from './suite.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-logs-'))
 let laws: AnyMachine
@@ -312,7 +312,7 @@ describe('the suite of logs', () => {
     logs: new Map(([1, 2, 3] as const).map(node => [node, linesOf(bootAgain(node))])),
   })
   test('mutants of a synthetic run are rejected at the expected line', async () => {
-    const trials = await tried([made('run')], laws, 72)
+    const trials = await checkMutants([made('run')], laws, 72)
     expect(trials.filter(({ line }) => line !== undefined)).toEqual([])
   })
   test('each mutation changes one log, no later than the lines that reveal it', () => {

@@ -1,31 +1,31 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { Random } from '../../../src/core/random.ts'
-import { changed, listIn, type Mutated, type Recorded, type Told, toldOf } from './recorded.ts'
+import { changed, listIn, type Mutated, type Recorded, type NodeLine, linesMatching } from './recorded.ts'
 
 /** A `previous ringid` line of a commit token. `ring` identifies the new ring and the member that the line describes. */
 interface OfRing {
   readonly ring: string
-  readonly told: Told
+  readonly entry: NodeLine
 }
 
 /**
  * Makes one node log a different previous ring for a member than the other nodes do. The second of the conflicting lines reveals the
  * fault, unless the node's own `Sync members` line does so earlier.
  */
-export function commitOfTwoMinds(recorded: Recorded, random: Random): Mutated | undefined {
+export function conflictingCommit(recorded: Recorded, random: Random): Mutated | undefined {
   const all = entries(recorded)
-  const able = all.filter(
-    one => !one.ring.endsWith(` of ${one.told.node}`) && all.some(two => two.ring === one.ring && two !== one),
+  const candidates = all.filter(
+    one => !one.ring.endsWith(` of ${one.entry.node}`) && all.some(two => two.ring === one.ring && two !== one),
   )
-  const one = able.length > 0 ? random.pick(able) : undefined
+  const one = candidates.length > 0 ? random.pick(candidates) : undefined
   if (!one) return undefined
-  const said = one.told.said.replace(/\.([0-9a-f]+)\)/, (_, seq) => `.${(Number.parseInt(seq, 16) - 1).toString(16)})`)
-  const others = all.filter(({ ring }) => ring === one.ring).map(({ told }) => told)
-  const synced = toldOf(recorded, /^Sync members/).find(
-    ({ node, line }) => node === one.told.node && line > one.told.line,
+  const said = one.entry.said.replace(/\.([0-9a-f]+)\)/, (_, seq) => `.${(Number.parseInt(seq, 16) - 1).toString(16)})`)
+  const others = all.filter(({ ring }) => ring === one.ring).map(({ entry }) => entry)
+  const synced = linesMatching(recorded, /^Sync members/).find(
+    ({ node, line }) => node === one.entry.node && line > one.entry.line,
   )
   return {
-    logs: changed(recorded, [[one.told, said]]),
+    logs: changed(recorded, [[one.entry, said]]),
     shown: [...others, ...(synced ? [synced] : [])].map(({ node, line }) => ({ node, line: line + 1 })),
   }
 }
@@ -34,28 +34,28 @@ export function commitOfTwoMinds(recorded: Recorded, random: Random): Mutated | 
 function entries(recorded: Recorded): OfRing[] {
   const result: OfRing[] = []
   let at: { node: NodeId; seq: string; rep: string; member: string } | undefined
-  for (const told of toldOf(recorded, /^Storing new sequence id|^entering |^position \[|^previous ringid/)) {
-    const { node, said } = told
+  for (const entry of linesMatching(recorded, /^Storing new sequence id|^entering |^position \[|^previous ringid/)) {
+    const { node, said } = entry
     const number = /(\w+):?$/.exec(said)?.[1] ?? ''
     if (said.startsWith('Storing')) at = { node, seq: number, rep: '', member: '' }
     else if (said.startsWith('entering GATHER') || at?.node !== node) at = undefined
     else if (said.startsWith('position [')) at = { ...at, rep: said.includes('[0]') ? number : at.rep, member: number }
-    else if (said.startsWith('previous')) result.push({ ring: `${at.rep}.${at.seq} of ${at.member}`, told })
+    else if (said.startsWith('previous')) result.push({ ring: `${at.rep}.${at.seq} of ${at.member}`, entry })
   }
   return result
 }
 
 /** Makes one node consistently omit a member from a ring on which the other nodes have it. */
 export function otherMembers(recorded: Recorded, random: Random): Mutated | undefined {
-  const lines = toldOf(recorded, /^Sync (members|joined)|^A new membership \(/)
-  const rings = lines.flatMap((told, i): { members: Told; joined: Told; formed: Told }[] => {
+  const lines = linesMatching(recorded, /^Sync (members|joined)|^A new membership \(/)
+  const rings = lines.flatMap((entry, i): { members: NodeLine; joined: NodeLine; formed: NodeLine }[] => {
     const [members, joined] = [lines[i - 2], lines[i - 1]]
     const formed =
-      told.said.startsWith('A new') && members?.said.startsWith('Sync m') && joined?.said.startsWith('Sync j')
-    return formed && members && joined && members.node === told.node ? [{ members, joined, formed: told }] : []
+      entry.said.startsWith('A new') && members?.said.startsWith('Sync m') && joined?.said.startsWith('Sync j')
+    return formed && members && joined && members.node === entry.node ? [{ members, joined, formed: entry }] : []
   })
-  const idOf = ({ said }: Told) => /\([^)]*\)/.exec(said)?.[0]
-  const able = rings.flatMap(ring => {
+  const idOf = ({ said }: NodeLine) => /\([^)]*\)/.exec(said)?.[0]
+  const candidates = rings.flatMap(ring => {
     const same = lines.filter(one => one.said.startsWith('A new') && idOf(one) === idOf(ring.formed))
     const out = listIn(ring.joined.said).filter(
       id => id !== listIn(ring.members.said)[0] && id !== ring.formed.node && ring.formed.said.includes(' joined:'),
@@ -63,8 +63,8 @@ export function otherMembers(recorded: Recorded, random: Random): Mutated | unde
     return same.length > 1 && out.length > 0 ? [{ ...ring, same, out }] : []
   })
   // If the log has the commit token, the node's own log would already reveal the fault.
-  if (able.length === 0 || toldOf(recorded, /^position \[/).length > 0) return undefined
-  const { members, joined, formed, same, out } = random.pick(able)
+  if (candidates.length === 0 || linesMatching(recorded, /^position \[/).length > 0) return undefined
+  const { members, joined, formed, same, out } = random.pick(candidates)
   const id = random.pick(out)
   const rest = (said: string) => listIn(said).filter(one => one !== id)
   const list = (name: string, ids: readonly number[]) => `${name}[${ids.length}]:${ids.map(one => ` ${one}`).join('')}`

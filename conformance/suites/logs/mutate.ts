@@ -1,7 +1,7 @@
 import type { Random } from '../../../src/core/random.ts'
 import { readRing, ringName } from '../../../src/runtime/ring/ring-name.ts'
-import { commitOfTwoMinds, otherMembers } from './mutate-rings.ts'
-import { changed, listIn, type Mutated, type Mutation, type Recorded, type Told, toldOf } from './recorded.ts'
+import { conflictingCommit, otherMembers } from './mutate-rings.ts'
+import { changed, listIn, type Mutated, type Mutation, type Recorded, type NodeLine, linesMatching } from './recorded.ts'
 
 /** A mutation; `coarse` is set if its fault is also detectable in a log without `debug`. */
 export interface Kind {
@@ -26,8 +26,8 @@ export const mutations: Readonly<Record<string, Kind>> = {
   'two phases swapped': { make: swapPhases, coarse: false },
   'cause of another phase': { make: otherCause, coarse: false },
   'another ring of its own before': { make: otherPrevious, coarse: false },
-  'commit token of two minds': { make: commitOfTwoMinds, coarse: false },
-  'another place in the commit token': { make: otherPlace, coarse: false },
+  'commit token of two minds': { make: conflictingCommit, coarse: false },
+  'another place in the commit token': { make: otherPosition, coarse: false },
   'ring sequence starts over': { make: startsOver, coarse: false },
 }
 
@@ -38,59 +38,59 @@ export function pickOne<T>(random: Random, items: readonly T[]): T | undefined {
 }
 
 /** Replaces the message of one line, which itself reveals the fault. */
-function instead(recorded: Recorded, one: Told, said: string): Mutated {
+function replaced(recorded: Recorded, one: NodeLine, said: string): Mutated {
   return { logs: changed(recorded, [[one, said]]), shown: [{ node: one.node, line: one.line + 1 }] }
 }
 
-function nextOf(all: readonly Told[], { node, line }: Told): Told | undefined {
+function nextOf(all: readonly NodeLine[], { node, line }: NodeLine): NodeLine | undefined {
   return all.find(one => one.node === node && one.line > line)
 }
-function lastOf(all: readonly Told[], { node, line }: Told): Told | undefined {
+function lastOf(all: readonly NodeLine[], { node, line }: NodeLine): NodeLine | undefined {
   return all.findLast(one => one.node === node && one.line < line)
 }
 function without(said: string, id: number): string {
   const rest = listIn(said).filter(one => one !== id)
   return said.replace(/\[\d+\]:.*$/, `[${rest.length}]:${rest.map(one => ` ${one}`).join('')}`)
 }
-export function formedSeq({ said }: Told): number {
+export function formedSeq({ said }: NodeLine): number {
   return readRing(/\((\S+)\)/.exec(said)?.[1] ?? '')?.seq ?? 0
 }
 
 function lowerRing(recorded: Recorded, random: Random): Mutated | undefined {
-  const all = toldOf(recorded, formedLine)
+  const all = linesMatching(recorded, formedLine)
   const one = pickOne(
     random,
-    all.filter(told => lastOf(all, told)),
+    all.filter(entry => lastOf(all, entry)),
   )
   const before = one && lastOf(all, one)
   if (!one || !before) return undefined
   const seq = random.between(1, formedSeq(before))
-  return instead(recorded, one, one.said.replace(/\.[0-9a-f]+\)/, `.${seq.toString(16)})`))
+  return replaced(recorded, one, one.said.replace(/\.[0-9a-f]+\)/, `.${seq.toString(16)})`))
 }
 
 function otherRep(recorded: Recorded, random: Random): Mutated | undefined {
-  const synced = toldOf(recorded, /^Sync members/)
+  const synced = linesMatching(recorded, /^Sync members/)
   const one = pickOne(
     random,
-    toldOf(recorded, formedLine).filter(told => listIn(lastOf(synced, told)?.said ?? '').length > 1),
+    linesMatching(recorded, formedLine).filter(entry => listIn(lastOf(synced, entry)?.said ?? '').length > 1),
   )
   if (!one) return undefined
   const rep = random.pick(listIn(lastOf(synced, one)?.said ?? '').slice(1))
-  return instead(recorded, one, one.said.replace(/\(\S+\)/, `(${ringName({ rep, seq: formedSeq(one) })})`))
+  return replaced(recorded, one, one.said.replace(/\(\S+\)/, `(${ringName({ rep, seq: formedSeq(one) })})`))
 }
 
 function memberLeftOut(recorded: Recorded, random: Random): Mutated | undefined {
   const one = pickOne(
     random,
-    toldOf(recorded, /^Sync members/).filter(({ said }) => listIn(said).length > 1),
+    linesMatching(recorded, /^Sync members/).filter(({ said }) => listIn(said).length > 1),
   )
   if (!one) return undefined
   const id = random.pick(listIn(one.said).filter(member => member !== one.node))
-  const made = instead(recorded, one, without(one.said, id))
-  if (toldOf(recorded, /^position \[/).length > 0) return made
+  const made = replaced(recorded, one, without(one.said, id))
+  if (linesMatching(recorded, /^position \[/).length > 0) return made
   // Without the commit token, only a later line can reveal the fault: the list of joined nodes, or the new membership.
-  const [joined, formed] = [nextOf(toldOf(recorded, /^Sync joined/), one), nextOf(toldOf(recorded, formedLine), one)]
-  const shown = [joined, formed].flatMap(told => (told ? [{ node: told.node, line: told.line + 1 }] : []))
+  const [joined, formed] = [nextOf(linesMatching(recorded, /^Sync joined/), one), nextOf(linesMatching(recorded, formedLine), one)]
+  const shown = [joined, formed].flatMap(entry => (entry ? [{ node: entry.node, line: entry.line + 1 }] : []))
   return { ...made, shown }
 }
 
@@ -99,46 +99,46 @@ function formedWithout(list: 'joined' | 'left'): Mutation {
     const part = new RegExp(` ${list}:((?: \\d+)+)`)
     const one = pickOne(
       random,
-      toldOf(recorded, formedLine).filter(({ said }) => part.test(said)),
+      linesMatching(recorded, formedLine).filter(({ said }) => part.test(said)),
     )
     if (!one) return undefined
     const ids = (part.exec(one.said)?.[1] ?? '').trim().split(' ')
     const out = random.pick(ids)
     const rest = ids.filter(id => id !== out)
-    return instead(recorded, one, one.said.replace(part, rest.length > 0 ? ` ${list}: ${rest.join(' ')}` : ''))
+    return replaced(recorded, one, one.said.replace(part, rest.length > 0 ? ` ${list}: ${rest.join(' ')}` : ''))
   }
 }
 
 function otherFailure(recorded: Recorded, random: Random): Mutated | undefined {
-  const one = pickOne(random, toldOf(recorded, /^Failed to receive the leave message/))
-  return one && instead(recorded, one, `Failed to receive the leave message. failed: ${one.node}`)
+  const one = pickOne(random, linesMatching(recorded, /^Failed to receive the leave message/))
+  return one && replaced(recorded, one, `Failed to receive the leave message. failed: ${one.node}`)
 }
 
 function flipVerdict(recorded: Recorded, random: Random): Mutated | undefined {
-  const one = pickOne(random, toldOf(recorded, /^This node is within the /))
+  const one = pickOne(random, linesMatching(recorded, /^This node is within the /))
   if (!one) return undefined
   const primary = one.said.includes(' non-primary ')
-  return instead(recorded, one, `This node is within the ${primary ? 'primary' : 'non-primary'} component`)
+  return replaced(recorded, one, `This node is within the ${primary ? 'primary' : 'non-primary'} component`)
 }
 
 function withoutVerdict(recorded: Recorded, random: Random): Mutated | undefined {
   if (!recorded.plain) return undefined
-  const verdicts = toldOf(recorded, /^Members\[[1-9]/)
-  const one = pickOne(random, toldOf(recorded, /^This node is within the primary/))
+  const verdicts = linesMatching(recorded, /^Members\[[1-9]/)
+  const one = pickOne(random, linesMatching(recorded, /^This node is within the primary/))
   const next = one && nextOf(verdicts, one)
   if (!next) return undefined
   return { logs: changed(recorded, [[one, null]]), shown: [{ node: next.node, line: next.line }] }
 }
 
 function otherView(recorded: Recorded, random: Random): Mutated | undefined {
-  const all = toldOf(recorded, /^Members\[/).filter(({ said }) => listIn(said).length > 1)
+  const all = linesMatching(recorded, /^Members\[/).filter(({ said }) => listIn(said).length > 1)
   const one = pickOne(random, all)
-  return one && instead(recorded, one, without(one.said, random.pick(listIn(one.said))))
+  return one && replaced(recorded, one, without(one.said, random.pick(listIn(one.said))))
 }
 
 function otherJoined(recorded: Recorded, random: Random): Mutated | undefined {
-  const one = pickOne(random, toldOf(recorded, /^Sync joined/))
-  return one && instead(recorded, one, without(one.said, random.pick(listIn(one.said))))
+  const one = pickOne(random, linesMatching(recorded, /^Sync joined/))
+  return one && replaced(recorded, one, without(one.said, random.pick(listIn(one.said))))
 }
 
 function skipPhase(recorded: Recorded, random: Random): Mutated | undefined {
@@ -147,17 +147,17 @@ function skipPhase(recorded: Recorded, random: Random): Mutated | undefined {
     [/^entering RECOVERY/, /^Sync members/],
     [/^entering OPERATIONAL/, formedLine],
   ] as const)
-  const follows = toldOf(recorded, new RegExp(`${next.source}|^entering GATHER`))
-  const able = toldOf(recorded, phase).filter(one => next.test(nextOf(follows, one)?.said ?? ''))
-  const one = pickOne(random, able)
+  const follows = linesMatching(recorded, new RegExp(`${next.source}|^entering GATHER`))
+  const candidates = linesMatching(recorded, phase).filter(one => next.test(nextOf(follows, one)?.said ?? ''))
+  const one = pickOne(random, candidates)
   const shows = one && nextOf(follows, one)
   return shows && { logs: changed(recorded, [[one, null]]), shown: [{ node: shows.node, line: shows.line }] }
 }
 
 function swapPhases(recorded: Recorded, random: Random): Mutated | undefined {
-  const phases = toldOf(recorded, /^entering /)
-  const able = phases.filter(one => /COMMIT/.test(one.said) && /RECOVERY/.test(nextOf(phases, one)?.said ?? ''))
-  const first = pickOne(random, able)
+  const phases = linesMatching(recorded, /^entering /)
+  const candidates = phases.filter(one => /COMMIT/.test(one.said) && /RECOVERY/.test(nextOf(phases, one)?.said ?? ''))
+  const first = pickOne(random, candidates)
   const second = first && nextOf(phases, first)
   if (!second) return undefined
   const swapped = [
@@ -168,42 +168,42 @@ function swapPhases(recorded: Recorded, random: Random): Mutated | undefined {
 }
 
 function otherCause(recorded: Recorded, random: Random): Mutated | undefined {
-  const one = pickOne(random, toldOf(recorded, /^entering GATHER state from (0|2|3|7|8|9|10|12)\(/))
+  const one = pickOne(random, linesMatching(recorded, /^entering GATHER state from (0|2|3|7|8|9|10|12)\(/))
   if (!one) return undefined
   const gathering = /from (0|3|8|10)\(/.test(one.said)
   const cause = gathering
     ? random.pick(['12(join during operational state)', '13(join during commit state)', '6(failed to receive)'])
     : random.pick(['0(consensus timeout)', '4(The token was lost in the COMMIT state.)', '14(join during recovery)'])
-  return instead(recorded, one, `entering GATHER state from ${cause}.`)
+  return replaced(recorded, one, `entering GATHER state from ${cause}.`)
 }
 
 function otherPrevious(recorded: Recorded, random: Random): Mutated | undefined {
-  const previous = toldOf(recorded, /^previous ringid/)
-  const own = toldOf(recorded, /^position \[/).filter(({ said, node }) => said.includes(`member ${node}:`))
+  const previous = linesMatching(recorded, /^previous ringid/)
+  const own = linesMatching(recorded, /^position \[/).filter(({ said, node }) => said.includes(`member ${node}:`))
   const one = pickOne(
     random,
-    own.flatMap(told => nextOf(previous, told) ?? []),
+    own.flatMap(entry => nextOf(previous, entry) ?? []),
   )
-  return one && instead(recorded, one, `previous ringid (${ringName({ rep: one.node, seq: 0 })})`)
+  return one && replaced(recorded, one, `previous ringid (${ringName({ rep: one.node, seq: 0 })})`)
 }
 
-function otherPlace(recorded: Recorded, random: Random): Mutated | undefined {
-  const one = pickOne(random, toldOf(recorded, /^position \[/))
+function otherPosition(recorded: Recorded, random: Random): Mutated | undefined {
+  const one = pickOne(random, linesMatching(recorded, /^position \[/))
   if (!one) return undefined
-  return instead(
+  return replaced(
     recorded,
     one,
-    one.said.replace(/\[(\d+)\]/, (_, place) => `[${Number(place) + random.between(1, 3)}]`),
+    one.said.replace(/\[(\d+)\]/, (_, position) => `[${Number(position) + random.between(1, 3)}]`),
   )
 }
 
 function startsOver(recorded: Recorded, random: Random): Mutated | undefined {
-  const all = toldOf(recorded, /^Created or loaded sequence id/)
+  const all = linesMatching(recorded, /^Created or loaded sequence id/)
   const one = pickOne(
     random,
-    all.filter(told => lastOf(all, told)),
+    all.filter(entry => lastOf(all, entry)),
   )
   return (
-    one && instead(recorded, one, `Created or loaded sequence id ${ringName({ rep: one.node, seq: 1 })} for this ring.`)
+    one && replaced(recorded, one, `Created or loaded sequence id ${ringName({ rep: one.node, seq: 1 })} for this ring.`)
   )
 }

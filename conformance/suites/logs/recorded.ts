@@ -13,7 +13,7 @@ export interface Recorded {
 }
 
 /** A parsed corosync line; `line` counts from 0. */
-export interface Told extends LogLine {
+export interface NodeLine extends LogLine {
   readonly node: NodeId
   readonly line: number
 }
@@ -29,7 +29,7 @@ export interface Mutated {
 export type Mutation = (recorded: Recorded, random: Random) => Mutated | undefined
 
 /** Returns the lines of all nodes whose message matches the pattern, in the order of each log. */
-export function toldOf({ logs }: Pick<Recorded, 'logs'>, pattern: RegExp): Told[] {
+export function linesMatching({ logs }: Pick<Recorded, 'logs'>, pattern: RegExp): NodeLine[] {
   return [...logs].flatMap(([node, lines]) =>
     lines.flatMap((text, line) => {
       const found = logLine(text)
@@ -41,7 +41,7 @@ export function toldOf({ logs }: Pick<Recorded, 'logs'>, pattern: RegExp): Told[
 /** Returns the logs with the messages of some lines replaced; `null` deletes a line. */
 export function changed(
   { logs }: Recorded,
-  messages: readonly (readonly [Told, string | null])[],
+  messages: readonly (readonly [NodeLine, string | null])[],
 ): ReadonlyMap<NodeId, readonly string[]> {
   return new Map(
     [...logs].map(([node, lines]) => {
@@ -63,9 +63,9 @@ export function withoutDebug(logs: ReadonlyMap<NodeId, readonly string[]>): Read
 
 /** Converts the logs to syslog format, with timestamps in whole seconds. */
 export function asSyslog(logs: ReadonlyMap<NodeId, readonly string[]>): ReadonlyMap<NodeId, readonly string[]> {
-  const say = (line: string) =>
+  const convert = (line: string) =>
     line.replace(/^(\w+ +\d+ [\d:]+)\.\d+ \[(\d+)\] (\S+) corosync \w+ +/, '$1 $3 corosync[$2]:   ')
-  return new Map([...logs].map(([node, lines]) => [node, lines.map(say)]))
+  return new Map([...logs].map(([node, lines]) => [node, lines.map(convert)]))
 }
 
 export function asNodeLogs(name: string, logs: ReadonlyMap<NodeId, readonly string[]>): NodeLogs[] {

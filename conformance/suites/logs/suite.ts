@@ -9,15 +9,15 @@ import { loadSpecs } from '../../../src/specs/load.ts'
 import { judgeLogs, type LogJudgement, logLawsOf } from '../../checker/logs/judge.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { mutations } from './mutate.ts'
-import { asNodeLogs, asSyslog, changed, type Mutated, type Recorded, textOf, toldOf, withoutDebug } from './recorded.ts'
+import { asNodeLogs, asSyslog, changed, type Mutated, type Recorded, textOf, linesMatching, withoutDebug } from './recorded.ts'
 
 const mutants = 216
 const seed = 1
 /** The maximum number of runs that are drawn to find one to which a mutation applies. */
-const tries = 60
+const maxAttempts = 60
 
 /** The number of deletions that are tried for each of the following kinds of line. */
-const outOfEach = 8
+const deletionsPerKind = 8
 const lineKinds = [
   'Storing new sequence id',
   'entering GATHER',
@@ -64,10 +64,10 @@ export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
       if (form === 'whole') judged += judgement.judged
       // A reduced log of a short run may have no relevant line.
       const good = judgement.judgement === 'accepted' || (judgement.judgement === 'undetermined' && form !== 'whole')
-      forms.push({ kind: form, name: `${run.name}, ${form}`, line: good ? undefined : sayJudgement(judgement) })
+      forms.push({ kind: form, name: `${run.name}, ${form}`, line: good ? undefined : formatVerdict(judgement) })
     }
-  const trials = await tried(runs, laws)
-  const silent = await unnoticed(runs, laws)
+  const trials = await checkMutants(runs, laws)
+  const deletions = await deletionRates(runs, laws)
   const all = [...forms, ...trials]
   const missed = all.filter(({ line }) => line !== undefined)
   return {
@@ -81,7 +81,7 @@ export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
       ...counts(forms).map(line => `accepted, ${line}`),
       `${of(trials)} mutants caught (seed ${seed})`,
       ...counts(trials),
-      ...silent,
+      ...deletions,
     ],
   }
 }
@@ -126,7 +126,7 @@ function isPlain({ quorum }: CorosyncConf): boolean {
 }
 
 /** Generates mutants deterministically, using each mutation in turn, and checks where they are rejected. */
-export async function tried(runs: readonly Run[], laws: AnyMachine, count = mutants): Promise<Trial[]> {
+export async function checkMutants(runs: readonly Run[], laws: AnyMachine, count = mutants): Promise<Trial[]> {
   const kinds = Object.keys(mutations)
   const trials: Trial[] = []
   for (let i = 0; i < (runs.length === 0 ? 0 : count); i++) {
@@ -139,27 +139,27 @@ export async function tried(runs: readonly Run[], laws: AnyMachine, count = muta
 async function tryOne(runs: readonly Run[], laws: AnyMachine, kind: string, i: number): Promise<Trial> {
   const draw = random(seed).fork(i)
   const { make, coarse } = mutations[kind] as (typeof mutations)[string]
-  for (let attempt = 0; attempt < tries; attempt++) {
+  for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const run = draw.pick(runs)
     const thin = coarse && draw.chance(0.5)
     const mutated = make(thin ? { ...run, logs: withoutDebug(run.logs) } : run, draw)
     if (!mutated) continue
     const name = `mutant ${i}, ${kind}, of ${run.name}${thin ? ' without debug' : ''}`
     const judgement = await judgeLogs(asNodeLogs(run.name, mutated.logs), laws, run.conf)
-    return { kind, name, line: wrongWith(mutated, judgement) }
+    return { kind, name, line: mismatchOf(mutated, judgement) }
   }
-  return { kind, name: `mutant ${i}, ${kind}`, line: `no run has a place for it, of ${tries} tried` }
+  return { kind, name: `mutant ${i}, ${kind}`, line: `no run has a place for it, of ${maxAttempts} tried` }
 }
 
 /** Measures how often the deletion of one line of each kind is detected. No property requires a line that may be missing. */
-async function unnoticed(runs: readonly Run[], laws: AnyMachine): Promise<string[]> {
+async function deletionRates(runs: readonly Run[], laws: AnyMachine): Promise<string[]> {
   const result: string[] = []
   for (const [i, begins] of lineKinds.entries()) {
     const draw = random(seed).fork(mutants + i)
     let [noticed, played] = [0, 0]
-    for (let attempt = 0; attempt < tries && played < outOfEach; attempt++) {
+    for (let attempt = 0; attempt < maxAttempts && played < deletionsPerKind; attempt++) {
       const run = draw.pick(runs)
-      const lines = toldOf(run, new RegExp(`^${begins}`))
+      const lines = linesMatching(run, new RegExp(`^${begins}`))
       if (lines.length === 0) continue
       const without = changed(run, [[draw.pick(lines), null]])
       const { judgement } = await judgeLogs(asNodeLogs(run.name, without), laws, run.conf)
@@ -171,12 +171,12 @@ async function unnoticed(runs: readonly Run[], laws: AnyMachine): Promise<string
   return result
 }
 
-function wrongWith({ shown }: Mutated, judgement: LogJudgement): string | undefined {
+function mismatchOf({ shown }: Mutated, judgement: LogJudgement): string | undefined {
   const where = `shown at ${shown.map(({ node, line }) => `n${node}:${line}`).join(' or ')}`
   if (judgement.judgement !== 'rejected') return `${where}: ${judgement.judgement}`
   const { node, line } = judgement.rejection
   const found = shown.some(one => one.node === node && one.line === line)
-  return found ? undefined : `${where}: ${sayJudgement(judgement)}`
+  return found ? undefined : `${where}: ${formatVerdict(judgement)}`
 }
 
 function of(all: readonly Trial[]): string {
@@ -189,7 +189,7 @@ function counts(trials: readonly Trial[]): string[] {
   )
 }
 
-function sayJudgement(judgement: LogJudgement): string {
+function formatVerdict(judgement: LogJudgement): string {
   if (judgement.judgement === 'undetermined') return judgement.reasons.join('; ')
   if (judgement.judgement === 'accepted') return 'accepted'
   const { file, line, law, said } = judgement.rejection

@@ -107,7 +107,7 @@ export function allHistories(
 }
 
 /** Returns the histories at the ends of random walks. */
-export function someHistories(
+export function randomHistories(
   model: TModel,
   program: TProgram,
   machineOf: (name: string) => AnyMachine,
@@ -146,7 +146,7 @@ function weightOf(kind: number, step: number): number {
   return step < 120 ? 0 : 1
 }
 
-interface Told {
+interface MonitorEvent {
   readonly kind: 'Saw' | 'Said' | 'Got' | 'Died'
   readonly ring: { readonly rep: NodeId; readonly seq: number }
   readonly members: Iterable<NodeId>
@@ -155,12 +155,12 @@ interface Told {
 }
 
 function historyOf({ parts }: Space, id: number): History {
-  const [state] = parts.monitors.at(id) as unknown as { readonly seen: SortedMap<NodeId, List<Told>> }[]
+  const [state] = parts.monitors.at(id) as unknown as { readonly seen: SortedMap<NodeId, List<MonitorEvent>> }[]
   const { keys, values } = state?.seen ?? { keys: [], values: [] }
-  const eventOf = (one: Told | 'Died'): Event => {
+  const eventOf = (one: MonitorEvent | 'Died'): Event => {
     if (one === 'Died' || one.kind === 'Died') return { kind: 'died' }
     if (one.kind === 'Saw') return { kind: 'view', ring: `${one.ring.rep}.${one.ring.seq}`, members: [...one.members] }
-    return one.kind === 'Said' ? { kind: 'said', id: one.id } : { kind: 'heard', from: one.peer, id: one.id }
+    return one.kind === 'Said' ? { kind: 'sent', id: one.id } : { kind: 'delivered', from: one.peer, id: one.id }
   }
   return new Map(keys.map((node, i) => [node, (values[i]?.items ?? []).map(eventOf)]))
 }

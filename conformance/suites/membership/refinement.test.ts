@@ -5,8 +5,8 @@ import { closedOf } from '../../../src/explore/testing/closed-of.ts'
 import type { TModel } from '../../../src/lang/typed.ts'
 import { linkMachines, loadSpecs, modelsOf } from '../../../src/specs/load.ts'
 import { seed, thorough, usually } from '../../../src/testing/random.ts'
-import { type Event, type History, refused } from './accept.ts'
-import { allHistories, boundary, someHistories } from './histories.ts'
+import { type Event, type History, violation } from './accept.ts'
+import { allHistories, boundary, randomHistories } from './histories.ts'
 
 /**
  * Worlds of views replace Totem where only membership matters. Two tests justify that: the abstract membership permits every history of
@@ -18,13 +18,13 @@ if (!program) throw new Error('the models of the boundary have errors')
 const machineOf = await linkMachines(program)
 const model = (name: string) => modelsOf(program).get(name) as TModel
 
-const refusals = (all: readonly History[]) => all.flatMap(one => refused(one) ?? [])
-const heardBoth = (events: readonly Event[]) => events.filter(one => one.kind === 'heard').length > 1
+const violations = (all: readonly History[]) => all.flatMap(one => violation(one) ?? [])
+const deliveredBoth = (events: readonly Event[]) => events.filter(one => one.kind === 'delivered').length > 1
 
 /** Swaps the last two deliveries of a node. */
 function swapped(history: History, node: number): History {
   const events = [...(history.get(node) ?? [])]
-  const [b = 0, a = 0] = events.flatMap((one, i) => (one.kind === 'heard' ? [i] : [])).reverse()
+  const [b = 0, a = 0] = events.flatMap((one, i) => (one.kind === 'delivered' ? [i] : [])).reverse()
   const [first, second] = [events[a] as Event, events[b] as Event]
   return new Map([...history, [node, events.with(a, second).with(b, first)]])
 }
@@ -40,23 +40,23 @@ describe('the abstract membership has every history of Totem', () => {
     const made = allHistories(model(name), program, machineOf, 1_000_000)
     expect([made?.states, made?.histories.length]).toEqual([states, count])
     const { histories = [] } = made ?? {}
-    expect(refusals(histories)).toEqual([])
+    expect(violations(histories)).toEqual([])
     // The check is not vacuous: two members of one view that delivered both messages must agree on their order.
-    const both = histories.filter(one => one.size === 2 && [...one.values()].every(heardBoth))
+    const both = histories.filter(one => one.size === 2 && [...one.values()].every(deliveredBoth))
     const together = both.filter(one => [...one.values()].every(all => all.filter(e => e.kind === 'view').length === 1))
     if (name !== 'BoundaryLossy') expect(together.length).toBeGreaterThan(0)
-    for (const one of together) expect(refused(swapped(one, 1))).toMatch(/has no order/)
+    for (const one of together) expect(violation(swapped(one, 1))).toMatch(/has no order/)
   })
 
   test.each(two)('of two members, in random walks of %s', name => {
-    const all = someHistories(model(name), program, machineOf, { seed, runs: usually(4), depth: 300 })
-    expect(refusals(all)).toEqual([])
-    expect(all.filter(one => [...one.values()].every(heardBoth)).length).toBeGreaterThan(0)
+    const all = randomHistories(model(name), program, machineOf, { seed, runs: usually(4), depth: 300 })
+    expect(violations(all)).toEqual([])
+    expect(all.filter(one => [...one.values()].every(deliveredBoth)).length).toBeGreaterThan(0)
   })
 
   test('of three members, in random walks', () => {
-    const all = someHistories(model('BoundaryFaults'), program, machineOf, { seed, runs: usually(8), depth: 1000 })
-    expect(refusals(all)).toEqual([])
+    const all = randomHistories(model('BoundaryFaults'), program, machineOf, { seed, runs: usually(8), depth: 1000 })
+    expect(violations(all)).toEqual([])
     const views = all.flatMap(one => [...one.values()].flatMap(events => events.filter(e => e.kind === 'view')))
     expect(views.filter(one => one.members.length === 3).length).toBeGreaterThan(0)
     expect(all.filter(one => [...one.values()].flat().some(e => e.kind === 'died')).length).toBeGreaterThan(0)
@@ -98,7 +98,7 @@ describe('the explorer generates every outcome of a ring', () => {
     mute: [false, false, false],
   }
   const said = [['1 1', '1 2'], ['2 1'], ['3 1']]
-  const words = said.flat()
+  const messages = said.flat()
 
   const heard = (node: number, local: number): string[] => {
     const [state] = (locals[node] as Locals).states.at(local).state as unknown as {
@@ -107,7 +107,7 @@ describe('the explorer generates every outcome of a ring', () => {
     return (state?.heard.items ?? []).map(one => `${one.from} ${one.id}`)
   }
   const lists = (most: number): string[][] =>
-    most === 0 ? [[]] : [[], ...words.flatMap(one => lists(most - 1).map(rest => [one, ...rest]))]
+    most === 0 ? [[]] : [[], ...messages.flatMap(one => lists(most - 1).map(rest => [one, ...rest]))]
   const distinct = lists(4).filter(one => new Set(one).size === one.length)
 
   /** Builds a history from each node's deliveries. The members of a group move to a new ring together; all other nodes crash. */
@@ -119,10 +119,10 @@ describe('the explorer generates every outcome of a ring', () => {
         const over: Event = group
           ? { kind: 'view', ring: `${(group[0] as number) + 1}.2`, members: group.map(one => one + 1) }
           : { kind: 'died' }
-        const own = (said[node] as string[]).map((_, i): Event => ({ kind: 'said', id: i + 1 }))
-        const got = (all[node] as readonly string[]).map((word): Event => {
-          const [from, id] = word.split(' ').map(Number) as [number, number]
-          return { kind: 'heard', from, id }
+        const own = (said[node] as string[]).map((_, i): Event => ({ kind: 'sent', id: i + 1 }))
+        const got = (all[node] as readonly string[]).map((message): Event => {
+          const [from, id] = message.split(' ').map(Number) as [number, number]
+          return { kind: 'delivered', from, id }
         })
         return [node + 1, [view, ...own, ...got, over]] as const
       }),
@@ -152,7 +152,7 @@ describe('the explorer generates every outcome of a ring', () => {
         return
       }
       const all = members.map(node => chosen[groups.findIndex(one => one.includes(node))] as readonly string[])
-      if (refused(historyOf(all, groups)) === undefined) wanted.add(all.map(one => one.join()).join(';'))
+      if (violation(historyOf(all, groups)) === undefined) wanted.add(all.map(one => one.join()).join(';'))
     }
     choose([])
     expect([...made].sort()).toEqual([...wanted].sort())
@@ -162,7 +162,7 @@ describe('the explorer generates every outcome of a ring', () => {
     const ends = orders.abandoned(ring, [[0], [1]])
     const made = new Set(ends.map(end => [0, 1].map(node => heard(node, end.locals[node] as number).join()).join(';')))
     const wanted = distinct.flatMap(a =>
-      distinct.flatMap(b => (refused(historyOf([a, b, []], [[0], [1]])) === undefined ? [`${a};${b}`] : [])),
+      distinct.flatMap(b => (violation(historyOf([a, b, []], [[0], [1]])) === undefined ? [`${a};${b}`] : [])),
     )
     expect([...made].sort()).toEqual([...wanted].sort())
   })

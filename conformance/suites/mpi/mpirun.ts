@@ -2,13 +2,13 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
 
-export interface Ran {
+export interface RunResult {
   readonly code: number | null
   readonly stdout: string
   readonly stderr: string
 }
 
-export interface Launching {
+export interface LaunchOptions {
   /** If this is absent or 0, `mpirun` is not used. */
   readonly ranks?: number
   /** The arguments that precede Node on the command line: options of `mpirun`, or a wrapper. */
@@ -26,19 +26,19 @@ export function missingForMpi(): string | undefined {
 }
 
 /** Runs `muster` on this machine, with more ranks than processors if necessary. */
-export function muster(args: readonly string[], { ranks, before = [], underWay }: Launching = {}): Promise<Ran> {
+export function muster(args: readonly string[], { ranks, before = [], underWay }: LaunchOptions = {}): Promise<RunResult> {
   const main = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const mpirun = ['mpirun', '--allow-run-as-root', '--oversubscribe', '--bind-to', 'none', '-n', `${ranks}`]
   const [command, ...rest] = [...(ranks ? mpirun : []), ...before, process.execPath, main, ...args]
   const child = spawn(command as string, rest, { cwd: packageRoot(), stdio: ['ignore', 'pipe', 'pipe'], timeout })
-  const said = { stdout: '', stderr: '' }
+  const output = { stdout: '', stderr: '' }
   let waiting = underWay
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', text => {
-      said[name] += text
-      if (!said.stderr.includes('at the fullest rank')) return
+      output[name] += text
+      if (!output.stderr.includes('at the fullest rank')) return
       waiting?.(child)
       waiting = undefined
     })
-  return new Promise((resolve, reject) => child.on('error', reject).on('close', code => resolve({ code, ...said })))
+  return new Promise((resolve, reject) => child.on('error', reject).on('close', code => resolve({ code, ...output })))
 }

@@ -5,20 +5,20 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { missingForMpi, muster, type Ran } from './mpirun.ts'
+import { missingForMpi, muster, type RunResult } from './mpirun.ts'
 
 /** A scenario fails by throwing. */
-type Scene = (folder: string) => Promise<unknown>
+type Scenario = (folder: string) => Promise<unknown>
 
-const scenes: Readonly<Record<string, Scene>> = {
-  'two ranks search': () => same(2, 'check Raft3211 Raft3100'),
+const scenarios: Readonly<Record<string, Scenario>> = {
+  'two ranks search': () => sameResult(2, 'check Raft3211 Raft3100'),
   'three ranks search in JavaScript, and find a counterexample': async folder => {
-    const { code, stderr } = await same(3, `check ${committing(folder, 7)} --engine javascript`)
+    const { code, stderr } = await sameResult(3, `check ${committing(folder, 7)} --engine javascript`)
     assert.equal(code, 1)
     assert.match(stderr, /on 3 ranks: .* [1-9]\d* MB sent/)
   },
   'liveness and views are left to rank 0': async () => {
-    const { stderr } = await same(2, 'check TwoPhaseDecides Majority3')
+    const { stderr } = await sameResult(2, 'check TwoPhaseDecides Majority3')
     assert.match(stderr, /liveness is not distributed[\s\S]*views is not distributed/)
   },
   'a checkpoint goes from one process to three ranks, to two, and to one process': async folder => {
@@ -31,12 +31,12 @@ const scenes: Readonly<Record<string, Scene>> = {
     assert.match(stdout, /holds {2}296,448 distinct, 2,744,706 generated, depth 23/)
   },
   'a checkpoint of release 0.1.0 goes on with the specs of then': async folder => {
-    const [kept, file] = [
+    const [archived, file] = [
       path.join(packageRoot(), 'conformance/suites/mpi/evs2-0.1.0.checkpoint.gz'),
       path.join(folder, 'old'),
     ]
-    writeFileSync(file, gunzipSync(readFileSync(kept)))
-    const { stdout, stderr } = await same(2, `check Evs2 --resume ${file}`)
+    writeFileSync(file, gunzipSync(readFileSync(archived)))
+    const { stdout, stderr } = await sameResult(2, `check Evs2 --resume ${file}`)
     assert.match(stderr, /an earlier release wrote the checkpoint/)
     assert.match(stdout, /"distinct": 75844/)
   },
@@ -72,15 +72,15 @@ const scenes: Readonly<Record<string, Scene>> = {
     assert.match(stderr, /cannot load .* \(openmpi-bin/)
     assert.equal(code, 4)
   },
-  walks: () => same(3, 'simulate Raft3211 SnapshotUnordered --seed 1 --runs 24'),
+  walks: () => sameResult(3, 'simulate Raft3211 SnapshotUnordered --seed 1 --runs 24'),
 }
 
-const nightly: Readonly<Record<string, Scene>> = {
-  'larger searches': () => same(3, 'check Raft3300 TwoPhase8 Evs2Split TwoCrash'),
-  'rows of the table': () => same(2, 'check --matrix --nodes 1 --faults 0 --search-only --workers 1'),
-  candidates: () => same(3, 'check --matrix --candidates --nodes 2 --faults 1'),
-  drills: () => same(2, 'simulate Steps --seed 1 --runs 5'),
-  mutants: () => same(2, 'mutate Manager --sample 4'),
+const nightly: Readonly<Record<string, Scenario>> = {
+  'larger searches': () => sameResult(3, 'check Raft3300 TwoPhase8 Evs2Split TwoCrash'),
+  'rows of the table': () => sameResult(2, 'check --matrix --nodes 1 --faults 0 --search-only --workers 1'),
+  candidates: () => sameResult(3, 'check --matrix --candidates --nodes 2 --faults 1'),
+  drills: () => sameResult(2, 'simulate Steps --seed 1 --runs 5'),
+  mutants: () => sameResult(2, 'mutate Manager --sample 4'),
 }
 
 /** Tests that a search on several Open MPI ranks of this machine gives the same results as a single process. */
@@ -89,23 +89,23 @@ export async function mpi(): Promise<SuiteResult> {
   const missing = missingForMpi()
   if (missing && !process.env.CI) return skipped(suite, missing)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-mpi-'))
-  const all = Object.entries({ ...scenes, ...(process.env.MUSTER_NIGHTLY && nightly) })
+  const all = Object.entries({ ...scenarios, ...(process.env.MUSTER_NIGHTLY && nightly) })
   const failures: { name: string; lines: string[] }[] = []
-  for (const [name, scene] of all)
-    await scene(folder).catch((error: Error) => failures.push({ name, lines: (missing ?? error.message).split('\n') }))
+  for (const [name, scenario] of all)
+    await scenario(folder).catch((error: Error) => failures.push({ name, lines: (missing ?? error.message).split('\n') }))
   rmSync(folder, { recursive: true })
   return { suite, matched: all.length - failures.length, played: all.length, looks: all.length, failures, leftOut: [] }
 }
 
 /** Asserts that the exit code and JSON equal those of a single process, apart from time and memory. */
-async function same(ranks: number, command: string): Promise<Ran> {
+async function sameResult(ranks: number, command: string): Promise<RunResult> {
   const args = [...command.split(' '), '--json']
   const [alone, spread] = await Promise.all([muster(args), muster(args, { ranks })])
-  const told = ({ code, stdout, stderr }: Ran) => {
+  const comparable = ({ code, stdout, stderr }: RunResult) => {
     assert.ok(stdout, stderr)
     return [code, JSON.parse(stdout, (name, value) => (name === 'cpuSeconds' || name === 'bytes' ? 0 : value))]
   }
-  assert.deepEqual(told(spread), told(alone))
+  assert.deepEqual(comparable(spread), comparable(alone))
   return spread
 }
 

@@ -18,13 +18,13 @@ function pairs(set: string, owner: string, values: Values): string {
 
 const sorts = ['primitive', 'primitive', 'primitive', 'group', 'clone', 'promotable'] as const
 
-interface Top {
+interface Resource {
   readonly id: string
   readonly sort: (typeof sorts)[number]
   readonly primitives: readonly string[]
 }
 
-function isClone(sort: Top['sort']): boolean {
+function isClone(sort: Resource['sort']): boolean {
   return sort === 'clone' || sort === 'promotable'
 }
 
@@ -34,16 +34,16 @@ function isClone(sort: Top['sort']): boolean {
  */
 export class RandomCluster {
   readonly nodes: readonly string[]
-  readonly #tops: readonly Top[]
-  readonly #lot: Random
+  readonly #resources: readonly Resource[]
+  readonly #random: Random
   readonly #recent: boolean
-  constructor(lot: Random, recent: boolean) {
-    this.#lot = lot
+  constructor(random: Random, recent: boolean) {
+    this.#random = random
     this.#recent = recent
-    this.nodes = Array.from({ length: lot.between(2, 4) }, (_, i) => `n${i + 1}`)
-    this.#tops = [...'abcde'].slice(0, lot.between(2, 5)).map(id => {
-      const sort = lot.pick(sorts)
-      const count = sort === 'group' || (recent && lot.chance(0.25)) ? lot.between(2, 3) : 1
+    this.nodes = Array.from({ length: random.between(2, 4) }, (_, i) => `n${i + 1}`)
+    this.#resources = [...'abcde'].slice(0, random.between(2, 5)).map(id => {
+      const sort = random.pick(sorts)
+      const count = sort === 'group' || (recent && random.chance(0.25)) ? random.between(2, 3) : 1
       return {
         id,
         sort,
@@ -57,19 +57,19 @@ export class RandomCluster {
     const configuration = [
       tag('crm_config', {}, this.#options()),
       tag('nodes', {}, ...this.nodes.map(name => this.#node(name))),
-      tag('resources', {}, device, ...this.#tops.map(top => this.#resource(top))),
-      tag('constraints', {}, ...this.#tops.flatMap((top, at) => this.#constraints(top, this.#tops.slice(0, at)))),
+      tag('resources', {}, device, ...this.#resources.map(resource => this.#resource(resource))),
+      tag('constraints', {}, ...this.#resources.flatMap((resource, at) => this.#constraints(resource, this.#resources.slice(0, at)))),
     ]
     const versions = { 'validate-with': 'pacemaker-3.7', epoch: 1, num_updates: 0, admin_epoch: 0 }
-    const quorum = { 'have-quorum': !this.#lot.chance(0.07), 'dc-uuid': 'n1' }
+    const quorum = { 'have-quorum': !this.#random.chance(0.07), 'dc-uuid': 'n1' }
     return tag('cib', { ...versions, ...quorum }, tag('configuration', {}, ...configuration), status)
   }
 
   /** Draws an event, as options of crm_simulate. */
-  mishap(): readonly string[] {
-    const { pick } = this.#lot
+  drawEvent(): readonly string[] {
+    const { pick } = this.#random
     const node = pick(this.nodes)
-    const failure = `--op-inject=${pick(pick(this.#tops).primitives)}_${pick(['monitor_10000', 'monitor_10000', 'start_0', 'stop_0'])}@${node}=${pick([1, 1, 7, 5])}`
+    const failure = `--op-inject=${pick(pick(this.#resources).primitives)}_${pick(['monitor_10000', 'monitor_10000', 'start_0', 'stop_0'])}@${node}=${pick([1, 1, 7, 5])}`
     return pick([
       [],
       [`--node-fail=${node}`],
@@ -82,12 +82,12 @@ export class RandomCluster {
   /** Changes some monitor results to "not running". */
   withFailures(status: string): string {
     return status.replace(/<lrm_rsc_op id="\w+_monitor_1\d+"[^>]*>/g, record =>
-      this.#lot.chance(0.07) ? record.replace(/rc-code="\d+"/, 'rc-code="7"') : record,
+      this.#random.chance(0.07) ? record.replace(/rc-code="\d+"/, 'rc-code="7"') : record,
     )
   }
 
   #maybe<T>(probability: number, ...choices: readonly T[]): T | undefined {
-    return this.#lot.chance(probability) ? this.#lot.pick(choices) : undefined
+    return this.#random.chance(probability) ? this.#random.pick(choices) : undefined
   }
 
   #ifRecent<T>(probability: number, ...choices: readonly T[]): T | undefined {
@@ -96,7 +96,7 @@ export class RandomCluster {
 
   #options(): string {
     return pairs('cluster_property_set', 'options', {
-      'stonith-enabled': this.#lot.chance(0.7),
+      'stonith-enabled': this.#random.chance(0.7),
       'no-quorum-policy': this.#maybe(0.5, 'ignore', 'freeze', 'demote'),
       'placement-strategy': this.#ifRecent(0.15, 'utilization', 'balanced', 'minimal'),
       'symmetric-cluster': this.#ifRecent(0.04, false),
@@ -104,18 +104,18 @@ export class RandomCluster {
   }
 
   #node(name: string): string {
-    const promotable = this.#tops.filter(top => top.sort === 'promotable').flatMap(top => top.primitives)
-    const wishes = Object.fromEntries(promotable.map(id => [`master-${id}`, this.#lot.between(1, 1000)]))
+    const promotable = this.#resources.filter(resource => resource.sort === 'promotable').flatMap(resource => resource.primitives)
+    const promotionScores = Object.fromEntries(promotable.map(id => [`master-${id}`, this.#random.between(1, 1000)]))
     const modes = { standby: this.#maybe(0.1, true), maintenance: this.#ifRecent(0.03, true) }
     return tag(
       'node',
       { id: name, uname: name },
-      pairs('instance_attributes', name, { ...modes, rack: this.#lot.between(1, 2), ...wishes }),
-      pairs('utilization', name, { cpu: this.#lot.between(2, 8) }),
+      pairs('instance_attributes', name, { ...modes, rack: this.#random.between(1, 2), ...promotionScores }),
+      pairs('utilization', name, { cpu: this.#random.between(2, 8) }),
     )
   }
 
-  #resource({ id, sort, primitives }: Top): string {
+  #resource({ id, sort, primitives }: Resource): string {
     const members = primitives.map(name => this.#primitive(name, sort))
     if (sort === 'primitive') return members.join('')
     if (sort === 'group') return tag('group', { id }, ...members)
@@ -134,7 +134,7 @@ export class RandomCluster {
     )
   }
 
-  #primitive(id: string, sort: Top['sort']): string {
+  #primitive(id: string, sort: Resource['sort']): string {
     const meta = pairs('meta_attributes', id, {
       // Without infinite stickiness 2.1.5 shuffles running clone instances, which later versions do not.
       'resource-stickiness': this.#recent || !isClone(sort) ? this.#maybe(0.4, 1, 100, 1000) : 'INFINITY',
@@ -163,11 +163,11 @@ export class RandomCluster {
   }
 
   /** Constraints refer only to earlier resources, so that they form no cycles. */
-  #constraints(top: Top, earlier: readonly Top[]): readonly string[] {
-    const { chance, pick } = this.#lot
-    const { id } = top
+  #constraints(resource: Resource, earlier: readonly Resource[]): readonly string[] {
+    const { chance, pick } = this.#random
+    const { id } = resource
     const locations = this.nodes
-      .filter(() => chance(this.#recent || !isClone(top.sort) ? 0.25 : 0))
+      .filter(() => chance(this.#recent || !isClone(resource.sort) ? 0.25 : 0))
       .map(node =>
         tag('rsc_location', {
           id: `${id}-on-${node}`,
@@ -185,12 +185,12 @@ export class RandomCluster {
     return [
       ...locations,
       ...(chance(0.1) ? [tag('rsc_ticket', ticket)] : []),
-      ...earlier.filter(() => chance(0.25)).map(first => this.#order(first, top)),
-      ...earlier.filter(() => chance(0.25)).map(primary => this.#colocation(top, primary)),
+      ...earlier.filter(() => chance(0.25)).map(first => this.#order(first, resource)),
+      ...earlier.filter(() => chance(0.25)).map(primary => this.#colocation(resource, primary)),
     ]
   }
 
-  #order(first: Top, next: Top): string {
+  #order(first: Resource, next: Resource): string {
     return tag('rsc_order', {
       ...{ id: `${first.id}-then-${next.id}`, first: this.#partOf(first), then: this.#partOf(next) },
       'first-action': this.#maybe(first.sort === 'promotable' ? 0.6 : 0, 'promote'),
@@ -200,9 +200,9 @@ export class RandomCluster {
     })
   }
 
-  #colocation(dependent: Top, primary: Top): string {
+  #colocation(dependent: Resource, primary: Resource): string {
     if (!this.#recent && (dependent.sort !== 'primitive' || primary.sort !== 'primitive')) return ''
-    const role = ({ sort }: Top) => this.#maybe(sort === 'promotable' ? 0.6 : 0, 'Promoted', 'Promoted', 'Unpromoted')
+    const role = ({ sort }: Resource) => this.#maybe(sort === 'promotable' ? 0.6 : 0, 'Promoted', 'Promoted', 'Unpromoted')
     return tag('rsc_colocation', {
       ...{ id: `${dependent.id}-with-${primary.id}`, rsc: this.#partOf(dependent), 'with-rsc': this.#partOf(primary) },
       ...{ 'rsc-role': role(dependent), 'with-rsc-role': role(primary) },
@@ -211,7 +211,7 @@ export class RandomCluster {
     })
   }
 
-  #partOf({ id, sort, primitives }: Top): string {
+  #partOf({ id, sort, primitives }: Resource): string {
     return this.#ifRecent(sort === 'group' ? 0.25 : 0, ...primitives) ?? id
   }
 }

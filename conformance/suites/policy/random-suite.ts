@@ -13,7 +13,7 @@ const suite = 'policy-random'
 /** A cluster boots, and is changed twice. */
 const steps = 3
 
-interface Played {
+interface StepResult {
   readonly name: string
   readonly looks: number
   readonly lines: readonly string[]
@@ -47,7 +47,7 @@ export async function policyRandom(): Promise<SuiteResult> {
 }
 
 /** Runs the steps of one seed. Each CIB has the status that crm_simulate produced from the previous one. */
-function* play(seed: number, recent: boolean, folder: string): Generator<Played> {
+function* play(seed: number, recent: boolean, folder: string): Generator<StepResult> {
   const cluster = new RandomCluster(random(seed), recent)
   let status = '<status/>'
   for (let step = 0; step < steps; step++) {
@@ -55,7 +55,7 @@ function* play(seed: number, recent: boolean, folder: string): Generator<Played>
     const read = (kind: string) => readFileSync(file(kind), 'utf8')
     writeFileSync(file('drawn'), cluster.cib(cluster.withFailures(status)))
     const events =
-      step > 0 ? cluster.mishap() : ['--ticket-grant=site', ...cluster.nodes.map(node => `--node-up=${node}`)]
+      step > 0 ? cluster.drawEvent() : ['--ticket-grant=site', ...cluster.nodes.map(node => `--node-up=${node}`)]
     const saved = ['input', 'graph', 'output'].map(kind => `--save-${kind}=${file(kind)}`)
     const { stderr } = spawnSync('crm_simulate', ['-SQ', '-x', file('drawn'), ...events, ...saved], {
       env: { ...process.env, CIB_shadow_dir: folder },
@@ -67,7 +67,7 @@ function* play(seed: number, recent: boolean, folder: string): Generator<Played>
       name: `MUSTER_SEED=${seed}: ${file('input')}`,
       looks: wanted.length,
       lines,
-      invalid: lines.length > 0 && waitsInVain(read('graph')),
+      invalid: lines.length > 0 && hasDanglingTrigger(read('graph')),
     }
     status = /<status>.*<\/status>/s.exec(read(existsSync(file('output')) ? 'output' : 'input'))?.[0] ?? status
     // crm_simulate records that it cancelled a monitor; a cluster deletes the monitor's record.
@@ -75,7 +75,7 @@ function* play(seed: number, recent: boolean, folder: string): Generator<Played>
   }
 }
 
-function waitsInVain(graph: string): boolean {
+function hasDanglingTrigger(graph: string): boolean {
   const ids = (holder: string) =>
     [...graph.matchAll(new RegExp(`<${holder}>\\s*<\\w+ id="(\\d+)"`, 'g'))].map(found => found[1])
   const present = new Set(ids('action_set'))

@@ -16,7 +16,7 @@ const names = Object.keys(levels) as Level[]
 const pinned: Readonly<Record<Level, number>> = { L1: 592, L2: 590, L3v: 582, L4: 581 }
 
 /** The fixed time for tests that set none. It is later than every time that they record. */
-const usualTime = '2026-07-01'
+const defaultTime = '2026-07-01'
 
 interface Result {
   readonly test: SchedulerTest
@@ -67,7 +67,7 @@ function compare(test: SchedulerTest): Result {
     const before = process.cpuUsage()
     const { root, diagnostics } = readCib(test.cib(), test.name)
     if (!root) throw new Error(diagnostics[0]?.message)
-    const decision = decide(root, readInstant(test.at ?? usualTime) ?? 0)
+    const decision = decide(root, readInstant(test.at ?? defaultTime) ?? 0)
     const { user, system } = process.cpuUsage(before)
     const differences = new Map(names.map(level => [level, levels[level](test, decision)]))
     return { test, differences, seconds: (user + system) / 1e6 }

@@ -6,7 +6,7 @@ import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { reportedCases } from './reported.ts'
 import { tellersIn } from './tellers.ts'
 
-interface Done {
+interface InjectedEvent {
   readonly ev: string
   readonly node?: NodeId
   readonly sig?: string
@@ -28,7 +28,7 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
     const { causes } = await incidentOf(await tellersIn(logs.sort().map(file => path.join(run, file))))
     const lines = compared(
       causes.map(({ text }) => text),
-      JSON.parse(readFileSync(path.join(run, 'events.json'), 'utf8')) as readonly Done[],
+      JSON.parse(readFileSync(path.join(run, 'events.json'), 'utf8')) as readonly InjectedEvent[],
     )
     if (lines.length > 0) failures.push({ name, lines })
   }
@@ -41,27 +41,27 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
   }
 }
 
-function compared(said: readonly string[], done: readonly Done[]): string[] {
+function compared(diagnoses: readonly string[], injected: readonly InjectedEvent[]): string[] {
   // A daemon that refused its configuration was not running when it was to be killed.
-  const refused = new Set(nodesIn(said, /^Corosync exited unexpectedly on node (\d+)/))
-  const nodes = (wanted: (one: Done) => boolean) =>
-    unique(done.flatMap(one => (one.node !== undefined && wanted(one) && !refused.has(one.node) ? [one.node] : [])))
+  const refused = new Set(nodesIn(diagnoses, /^Corosync exited unexpectedly on node (\d+)/))
+  const nodes = (wanted: (one: InjectedEvent) => boolean) =>
+    unique(injected.flatMap(one => (one.node !== undefined && wanted(one) && !refused.has(one.node) ? [one.node] : [])))
   const killed = nodes(({ ev, sig }) => ev === 'signal' && sig === 'SIGKILL')
   const asked = nodes(({ ev, sig }) => (ev === 'signal' && sig === 'SIGTERM') || ev === 'cfgtool -H')
-  const cut = done.some(({ ev }) => ev.startsWith('cut') || ev.startsWith('link down'))
-  const told = {
-    killed: nodesIn(said, /^Node (\d+) (?:crashed|was lost, and its own log ends)/),
-    stopped: nodesIn(said, /^Node (\d+) was (?:stopped|shut down)/),
-    cut: said.some(text => text.includes('were partitioned')),
+  const cut = injected.some(({ ev }) => ev.startsWith('cut') || ev.startsWith('link down'))
+  const diagnosed = {
+    killed: nodesIn(diagnoses, /^Node (\d+) (?:crashed|was lost, and its own log ends)/),
+    stopped: nodesIn(diagnoses, /^Node (\d+) was (?:stopped|shut down)/),
+    cut: diagnoses.some(text => text.includes('were partitioned')),
   }
   return Object.entries({ killed, stopped: asked, cut }).flatMap(([what, was]) => {
-    const is = told[what as keyof typeof told]
+    const is = diagnosed[what as keyof typeof diagnosed]
     return String(was) === String(is) ? [] : [`${what}: ${was}, and the logs tell ${is}`]
   })
 }
 
-function nodesIn(said: readonly string[], pattern: RegExp): NodeId[] {
-  return unique(said.flatMap(text => pattern.exec(text)?.[1] ?? []).map(Number))
+function nodesIn(diagnoses: readonly string[], pattern: RegExp): NodeId[] {
+  return unique(diagnoses.flatMap(text => pattern.exec(text)?.[1] ?? []).map(Number))
 }
 
 function unique(ids: readonly NodeId[]): NodeId[] {

@@ -35,14 +35,14 @@ export async function reportedCases(
   const failures: { name: string; lines: string[] }[] = []
   let looks = 0
   for (const { id, args, must, mustNot = [] } of required) {
-    const said = (await outputOf(args, folder)).replace(/\s+/g, ' ')
-    const says = (pattern: string) => new RegExp(pattern, 'i').test(said)
+    const output = (await outputOf(args, folder)).replace(/\s+/g, ' ')
+    const matches = (pattern: string) => new RegExp(pattern, 'i').test(output)
     const lines = [
-      ...must.filter(one => !says(one)).map(one => `expected /${one}/`),
-      ...mustNot.filter(says).map(one => `unexpected /${one}/`),
+      ...must.filter(one => !matches(one)).map(one => `expected /${one}/`),
+      ...mustNot.filter(matches).map(one => `unexpected /${one}/`),
     ]
     looks += must.length + mustNot.length
-    if (lines.length > 0) failures.push({ name: id, lines: [...lines, `told: ${said.slice(0, 400)}`] })
+    if (lines.length > 0) failures.push({ name: id, lines: [...lines, `told: ${output.slice(0, 400)}`] })
   }
   const open = cases.filter(({ id }) => !answered.has(id))
   const leftOut = open.map(({ id, kind }) => ({ name: id, reason: `not yet answered (${kind})` }))

@@ -65,13 +65,13 @@ export async function postedLogs({ corpus }: SuiteOptions): Promise<SuiteResult>
       laws,
     )
     const { causes } = await incidentOf(tellers)
-    const said = causes.map(({ text }) => text).join(' ')
+    const diagnosis = causes.map(({ text }) => text).join(' ')
     const small = path.basename(path.dirname(file)) === 'small'
     const answer = small ? undefined : answers[name.slice(0, 2)]
     const right = small ? judged.judgement === (verdicts[name] ?? 'accepted') : judged.judgement !== 'rejected'
     const lines = [
       ...(right ? [] : [`judged: ${judged.judgement}`]),
-      ...(answer && !answer.test(said) ? [`expected ${answer}, told: ${said || 'nothing'}`] : []),
+      ...(answer && !answer.test(diagnosis) ? [`expected ${answer}, told: ${diagnosis || 'nothing'}`] : []),
     ]
     looks += answer ? 2 : 1
     if (lines.length > 0) failures.push({ name, lines })

@@ -6,14 +6,14 @@ import { packageRoot } from '../../../src/specs/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { launch } from './processes.ts'
 
-interface Scene {
+interface Scenario {
   readonly name: string
   readonly bug?: readonly [file: string, right: string, wrong: string]
   /** All nodes write one file. */
   readonly shared?: boolean
   /** The clock of the Go client is an hour behind. */
   readonly skewed?: boolean
-  readonly says: RegExp
+  readonly expected: RegExp
 }
 
 const [python, go] = ['python/lock.py', 'go/client.go']
@@ -23,35 +23,35 @@ const accepted = (order: string) =>
     's',
   )
 
-const scenes: readonly Scene[] = [
-  { name: 'a file for each node', says: accepted('times') },
-  { name: 'one file', shared: true, says: accepted('(lines|times)') },
-  { name: 'clocks that differ', skewed: true, says: accepted('messages') },
+const scenarios: readonly Scenario[] = [
+  { name: 'a file for each node', expected: accepted('times') },
+  { name: 'one file', shared: true, expected: accepted('(lines|times)') },
+  { name: 'clocks that differ', skewed: true, expected: accepted('messages') },
   {
     name: 'the server forgets its state in a crash',
     bug: [python, 'os.path.exists("server.json")', 'False'],
-    says: /^rejected at 1\.jsonl:\d+.*\(incarnation 1\).*expected: .*handler spec\/lock\.mu:\d+/s,
+    expected: /^rejected at 1\.jsonl:\d+.*\(incarnation 1\).*expected: .*handler spec\/lock\.mu:\d+/s,
   },
   {
     name: 'the server counts tokens wrongly',
     bug: [python, '+= 1', '+= 2'],
-    says: /^rejected at 1\.jsonl:3:.*expected: send Grant\(attempt: 1, token: 1\).*found: +send Grant\(attempt: 1, token: 2\)/s,
+    expected: /^rejected at 1\.jsonl:3:.*expected: send Grant\(attempt: 1, token: 1\).*found: +send Grant\(attempt: 1, token: 2\)/s,
   },
   {
     name: 'the Python client does not release',
     bug: [python, 'send(1, "Release", token=token)', 'pass'],
-    says: /^rejected at 2\.jsonl.*expected: send Release.*found: +nothing.*on Done in Holding/s,
+    expected: /^rejected at 2\.jsonl.*expected: send Release.*found: +nothing.*on Done in Holding/s,
   },
   {
     name: 'the Go client does not cancel its timer',
     bug: [go, 'c.resend = nil', 'c.resend = time.After(0)'],
-    says: /^rejected at 3\.jsonl.*the timer retry is not armed/s,
+    expected: /^rejected at 3\.jsonl.*the timer retry is not armed/s,
   },
   {
     name: 'the Go client releases another token',
     bug: [go, 'Token: c.token}', 'Token: c.token - 1}'],
     shared: true,
-    says: /^rejected at all\.jsonl.* of node 3.*expected: send Release.*found: +send Release/s,
+    expected: /^rejected at all\.jsonl.* of node 3.*expected: send Release.*found: +send Release/s,
   },
 ]
 
@@ -63,17 +63,17 @@ export async function programs(): Promise<SuiteResult> {
   const missing = ['python3', 'go'].find(tool => spawnSync(tool, ['--help']).error)
   if (missing && !process.env.CI) return skipped(suite, `${missing} is not installed`)
   const failures: { name: string; lines: string[] }[] = []
-  for (const scene of scenes) {
-    const said = missing ? `${missing} is not installed` : await play(scene).catch(String)
-    if (process.env.MUSTER_VERBOSE) process.stderr.write(`${scene.name}\n${said}\n`)
-    if (!scene.says.test(said))
-      failures.push({ name: scene.name, lines: [`expected ${scene.says}`, ...said.split('\n')] })
+  for (const scenario of scenarios) {
+    const output = missing ? `${missing} is not installed` : await play(scenario).catch(String)
+    if (process.env.MUSTER_VERBOSE) process.stderr.write(`${scenario.name}\n${output}\n`)
+    if (!scenario.expected.test(output))
+      failures.push({ name: scenario.name, lines: [`expected ${scenario.expected}`, ...output.split('\n')] })
   }
-  const played = scenes.length
+  const played = scenarios.length
   return { suite, played, matched: played - failures.length, looks: played, failures, leftOut: [] }
 }
 
-async function play({ bug, shared, skewed }: Scene): Promise<string> {
+async function play({ bug, shared, skewed }: Scenario): Promise<string> {
   const cwd = mkdtempSync(path.join(tmpdir(), 'muster-programs-'))
   const change = (file: string, from: string, to: string) =>
     writeFileSync(path.join(cwd, file), readFileSync(path.join(cwd, file), 'utf8').replace(from, to))

@@ -6,7 +6,7 @@ import { text as textOf } from 'node:stream/consumers'
 import { packageRoot } from '../../../src/specs/project.ts'
 
 /** In milliseconds. Only a hung command takes this long. */
-const patience = 300_000
+const timeoutMs = 300_000
 
 /** Follows pages of the manual in a shell, as a user would, and throws when a result differs from the page. */
 export class Reader {
@@ -25,7 +25,7 @@ export class Reader {
       const [language, file] = info.split(' file=')
       if (file !== undefined) this.write(file, language === 'diff' ? patched(this.read(file), body) : body)
       else if (info === 'sh') await this.run(body)
-      else if (info === 'text output') this.sees(body)
+      else if (info === 'text output') this.expectOutput(body)
       else if (info !== 'text') throw new Error(`${page}: a block of ${info} that says nothing of its file`)
     }
   }
@@ -54,7 +54,7 @@ export class Reader {
   }
 
   /** Asserts that the last commands printed these lines in this order; `…` matches anything. */
-  sees(lines: string): void {
+  expectOutput(lines: string): void {
     let from = 0
     for (const part of lines
       .split(/\n|…/)
@@ -76,7 +76,7 @@ export class Reader {
       stdio: ['ignore', 'pipe', 'ignore'],
       detached: true,
     })
-    const timer = setTimeout(() => child.pid && process.kill(-child.pid, 'SIGKILL'), patience)
+    const timer = setTimeout(() => child.pid && process.kill(-child.pid, 'SIGKILL'), timeoutMs)
     const [output, [code]] = await Promise.all([textOf(child.stdout), once(child, 'close')]).finally(() =>
       clearTimeout(timer),
     )

@@ -10,7 +10,7 @@ import { Reader } from './reader.ts'
 const chromium = process.env.MUSTER_CHROMIUM ?? '/usr/bin/chromium'
 const examples = 'node_modules/muster-ha/conformance/examples'
 
-interface Scene {
+interface Scenario {
   readonly name: string
   readonly play: (reader: Reader) => Promise<void>
   /** The reason why the scenario is skipped. */
@@ -20,7 +20,7 @@ interface Scene {
 const nightly = !process.env.MUSTER_NIGHTLY && 'only with MUSTER_NIGHTLY'
 
 /** Each scenario continues in the folder that the earlier ones left. */
-const scenes: readonly Scene[] = [
+const scenarios: readonly Scenario[] = [
   { name: 'the tutorial', play: reader => reader.follow('src/docs/write/tutorial.md') },
   { name: 'a leader over the library', play: reader => reader.follow('src/docs/write/projects.md') },
   { name: 'generated code with TypeScript 5 and a bundler', play: bundled },
@@ -40,7 +40,7 @@ export async function project(): Promise<SuiteResult> {
     return skipped('project', 'the npm registry does not answer')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-project-'))
   const reader = new Reader(folder)
-  const played = scenes.filter(one => !one.leftOut)
+  const played = scenarios.filter(one => !one.leftOut)
   const failures: { name: string; lines: string[] }[] = []
   let matched = 0
   try {
@@ -54,7 +54,7 @@ export async function project(): Promise<SuiteResult> {
   } finally {
     rmSync(folder, { recursive: true })
   }
-  const leftOut = scenes.flatMap(({ name, leftOut: reason }) => (reason ? [{ name, reason }] : []))
+  const leftOut = scenarios.flatMap(({ name, leftOut: reason }) => (reason ? [{ name, reason }] : []))
   return { suite: 'project', played: played.length, matched, looks: reader.looks, failures, leftOut }
 }
 
@@ -88,8 +88,8 @@ async function inBrowser(reader: Reader): Promise<void> {
   const browser = await (await import('../viewer/browser.ts')).openBrowser(chromium)
   try {
     const page = await browser.open(pathToFileURL(path.join(reader.folder, 'web.html')).href, '')
-    const said = [...page.errors, await page.evaluate("said.join(' ')")].join('\n')
-    if (!said.startsWith('Waiting {"kind":"Request"} {"leads":true')) throw new Error(said)
+    const output = [...page.errors, await page.evaluate("said.join(' ')")].join('\n')
+    if (!output.startsWith('Waiting {"kind":"Request"} {"leads":true')) throw new Error(output)
   } finally {
     await browser.close()
   }
@@ -107,7 +107,7 @@ npx muster gen --check
 npx muster simulate Lock --runs 10
 npx muster mutate Server
 cd ..`)
-  reader.sees('traces/first: accepted\nhas the lock\naccepted: … of 3 nodes\nGrantsAtOnce')
+  reader.expectOutput('traces/first: accepted\nhas the lock\naccepted: … of 3 nodes\nGrantsAtOnce')
 }
 
 async function shippedSpecs(reader: Reader): Promise<void> {
@@ -117,10 +117,10 @@ npx muster check ${examples}/two-nodes.conf --faults 1 # exit 1
 npx muster check ${examples}/cib/endless.xml # exit 1
 npx muster conform ${examples}/logs/lost-link.log
 npx muster conform node_modules/muster-ha/traces/split-and-heal.accepted.jsonl`)
-  reader.sees('spec/votequorum.mu\nBOTH KEEP QUORUM\nendless.xml\nleft uncleanly\naccepted')
+  reader.expectOutput('spec/votequorum.mu\nBOTH KEEP QUORUM\nendless.xml\nleft uncleanly\naccepted')
 }
 
 async function extension(reader: Reader): Promise<void> {
   await reader.run('node node_modules/muster-ha/dist/src/editor/build-vsix.js')
-  reader.sees('bundle.js\nmuster.tmLanguage.json\nwrote …muster.vsix')
+  reader.expectOutput('bundle.js\nmuster.tmLanguage.json\nwrote …muster.vsix')
 }

@@ -11,8 +11,8 @@ import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { type Case, cases, nameOf } from './cases.ts'
 
 /** The number of daemons that run in parallel; they mostly wait. */
-const atOnce = 8
-const patience = 20_000
+const parallelism = 8
+const timeoutMs = 20_000
 
 /**
  * Starts a single real corosync with each spelling of the `quorum` options, and records whether it starts and which status it reports.
@@ -22,7 +22,7 @@ export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
   const suite = 'quorum-options'
   const missing = missingHere()
   if (missing !== undefined) return skipped(suite, missing)
-  const slots = Array.from({ length: atOnce }, (_, i) => i + 1)
+  const slots = Array.from({ length: parallelism }, (_, i) => i + 1)
   const network = new Network(`mso${process.pid}`, slots)
   const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-options-'))
   const failures: { name: string; lines: string[] }[] = []
@@ -91,7 +91,7 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
   const member = new RealMember(slot, network, own, conf)
   member.start()
   try {
-    const until = Date.now() + patience
+    const until = Date.now() + timeoutMs
     for (;;) {
       await new Promise(resolve => setTimeout(resolve, 100))
       if (!member.up()) return refused
@@ -101,7 +101,7 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
         const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
         const values = member.values('runtime.config.totem.')
         return [
-          shown({ ...seen, listed: listed.filter(id => id > 0) }),
+          formatStatus({ ...seen, listed: listed.filter(id => id > 0) }),
           ...timers.map(([key]) => `${key} ${values.get(key)}`),
         ].join(', ')
       }
@@ -122,12 +122,12 @@ async function muster(text: string): Promise<string> {
   cluster.start(2, node, true)
   const { autoTieBreaker, autoTieBreakerNode: chosen } = conf.quorum
   const listed = autoTieBreaker && typeof chosen !== 'string' ? chosen : []
-  return [shown({ ...cluster.see(2), listed }), ...timers.map(([key, field]) => `${key} ${conf.totem[field]}`)].join(
+  return [formatStatus({ ...cluster.see(2), listed }), ...timers.map(([key, field]) => `${key} ${conf.totem[field]}`)].join(
     ', ',
   )
 }
 
-interface Shown {
+interface Status {
   readonly quorate: boolean
   readonly expected?: number
   readonly highest?: number
@@ -137,7 +137,7 @@ interface Shown {
   readonly listed: readonly number[]
 }
 
-function shown({ quorate, expected, highest, total, quorum, flags, listed }: Shown): string {
+function formatStatus({ quorate, expected, highest, total, quorum, flags, listed }: Status): string {
   const verdict = quorate ? 'quorate' : 'not quorate'
   return `${verdict}, ${total} of ${expected} votes (highest ${highest}), quorum ${quorum}, ${flags || 'no flags'}, tie-breakers ${listed.join(' ') || 'not listed'}`
 }

@@ -34,9 +34,9 @@ export async function quorumCaptures({ corpus }: SuiteOptions): Promise<SuiteRes
   const sum = (of: (one: FileResult) => number) => played.reduce((all, one) => all + of(one), 0)
   return {
     ...{ suite, played: played.length, matched: played.length - failures.length, looks: sum(one => one.looks) },
-    failures: failures.map(({ name, mismatches }) => ({ name, lines: mismatches.map(sayMismatch) })),
+    failures: failures.map(({ name, mismatches }) => ({ name, lines: mismatches.map(formatMismatch) })),
     leftOut: results.flatMap(({ name, leftOut }) => (leftOut === undefined ? [] : [{ name, reason: leftOut }])),
-    told: [
+    relevant: [
       `${sum(one => one.nodes)} nodes on ${sum(one => one.rings)} rings; ` +
         `${sum(one => one.open)} looks with more than one state to choose from; ` +
         `${sum(one => one.late)} nodeinfo messages that already knew of others'`,
@@ -90,7 +90,7 @@ function nodeOf(
   machines: readonly AnyMachine[],
 ): Node | undefined {
   const builds = rings.flatMap(ring =>
-    ring.said.filter(one => one.from === self && one.payload.kind === 'ServiceBuild'),
+    ring.messages.filter(one => one.from === self && one.payload.kind === 'ServiceBuild'),
   )
   const services = (builds[0]?.payload as { services?: SortedSet<number> } | undefined)?.services
   if (!services) return undefined
@@ -100,6 +100,6 @@ function nodeOf(
   return made.node
 }
 
-function sayMismatch({ label, node, field, expected, found }: Mismatch): string {
+function formatMismatch({ label, node, field, expected, found }: Mismatch): string {
   return `${label}: node ${node}: ${field} ${expected}, by the packets ${found}`
 }

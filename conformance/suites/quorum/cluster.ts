@@ -5,7 +5,7 @@ import { type RoundRules, type RoundStep, round, speak } from '../../../src/core
 import { see } from './info.ts'
 import type { Seen } from './scenario.ts'
 
-interface Living {
+interface LiveNode {
   readonly node: Node
   state: NodeState
   /** The members of the installed view; empty before the first view. */
@@ -23,7 +23,7 @@ export interface QuorumCluster {
   /** Shuts a node down cleanly, so that votequorum can announce it. */
   readonly leave: (id: NodeId) => void
   /** Sends a signal to one node, as an operator would, and delivers the resulting multicasts. */
-  readonly tell: (id: NodeId, signal: Named) => void
+  readonly inject: (id: NodeId, signal: Named) => void
   /** Partitions the network. Nodes are connected if `blockOf` maps them to the same number. */
   readonly connect: (blockOf: (id: NodeId) => number) => void
   /** Installs a new view in every component whose membership has changed, and delivers the resulting multicasts. */
@@ -36,7 +36,7 @@ export interface QuorumCluster {
 
 /** Creates a cluster at time 0, with all nodes down and no partition. */
 export function quorumCluster(): QuorumCluster {
-  const alive = new Map<NodeId, Living>()
+  const alive = new Map<NodeId, LiveNode>()
   const left = new Map<NodeId, NodeState>()
   let now = 0
   let blockOf: (id: NodeId) => number = () => 0
@@ -48,14 +48,14 @@ export function quorumCluster(): QuorumCluster {
   }
 
   function step(id: NodeId, input: Input): RoundStep<NodeState> {
-    const living = alive.get(id) as Living
-    const made = nodeStep(living.node, living.state, input)
-    living.state = made.state
+    const live = alive.get(id) as LiveNode
+    const made = nodeStep(live.node, live.state, input)
+    live.state = made.state
     const signals: Named[] = []
     for (const { effect } of made.effects) {
       if (effect.kind === 'emit') signals.push(effect.signal)
-      if (effect.kind === 'arm') living.timers.set(key(effect.timer), { due: now + effect.least, timer: effect.timer })
-      if (effect.kind === 'cancel') living.timers.delete(key(effect.timer))
+      if (effect.kind === 'arm') live.timers.set(key(effect.timer), { due: now + effect.least, timer: effect.timer })
+      if (effect.kind === 'cancel') live.timers.delete(key(effect.timer))
     }
     return { state: made.state, signals }
   }
@@ -72,7 +72,7 @@ export function quorumCluster(): QuorumCluster {
     left: () => {},
   }
 
-  const states = () => new Map([...alive].map(([id, living]) => [id, living.state]))
+  const states = () => new Map([...alive].map(([id, live]) => [id, live.state]))
 
   function settle(): void {
     const done = new Set<NodeId>()
@@ -80,40 +80,40 @@ export function quorumCluster(): QuorumCluster {
       if (done.has(id)) continue
       const members = component(id)
       for (const one of members) done.add(one)
-      if (members.every(one => sameNodes((alive.get(one) as Living).view, members))) continue
+      if (members.every(one => sameNodes((alive.get(one) as LiveNode).view, members))) continue
       install(members)
     }
   }
 
   function install(members: readonly NodeId[]): void {
-    for (const one of members) (alive.get(one) as Living).view = members
+    for (const one of members) (alive.get(one) as LiveNode).view = members
     if (!round(members, states(), rules)) throw new Error('the members answer each other for ever')
   }
 
-  function fire(id: NodeId, living: Living, timer: Named): void {
-    living.timers.delete(key(timer))
-    if (!living.state.some(machine => machine.armed.has(timer))) return
-    say(id, living, step(id, { kind: 'timer', timer }))
+  function fire(id: NodeId, live: LiveNode, timer: Named): void {
+    live.timers.delete(key(timer))
+    if (!live.state.some(machine => machine.armed.has(timer))) return
+    deliverAll(id, live, step(id, { kind: 'timer', timer }))
   }
 
-  function say(id: NodeId, living: Living, said: RoundStep<NodeState>): void {
-    if (!speak(id, said, living.view, states(), rules)) throw new Error('the members answer each other for ever')
+  function deliverAll(id: NodeId, live: LiveNode, result: RoundStep<NodeState>): void {
+    if (!speak(id, result, live.view, states(), rules)) throw new Error('the members answer each other for ever')
   }
 
-  function tell(id: NodeId, signal: Named): void {
-    say(id, alive.get(id) as Living, step(id, { kind: 'signal', signal }))
+  function inject(id: NodeId, signal: Named): void {
+    deliverAll(id, alive.get(id) as LiveNode, step(id, { kind: 'signal', signal }))
   }
 
   function crash(id: NodeId): void {
-    const living = alive.get(id)
-    if (living) left.set(id, living.state)
+    const live = alive.get(id)
+    if (live) left.set(id, live.state)
     alive.delete(id)
   }
 
-  function earliest(): { id: NodeId; living: Living; due: number; timer: Named } | undefined {
+  function earliest(): { id: NodeId; live: LiveNode; due: number; timer: Named } | undefined {
     const running = up().flatMap(id => {
-      const living = alive.get(id) as Living
-      return [...living.timers.values()].map(({ due, timer }) => ({ id, living, due, timer }))
+      const live = alive.get(id) as LiveNode
+      return [...live.timers.values()].map(({ due, timer }) => ({ id, live, due, timer }))
     })
     return running.reduce<(typeof running)[number] | undefined>(
       (best, one) => (best && best.due <= one.due ? best : one),
@@ -129,10 +129,10 @@ export function quorumCluster(): QuorumCluster {
     },
     crash,
     leave: id => {
-      tell(id, rec({ kind: 'ShutDown' }))
+      inject(id, rec({ kind: 'ShutDown' }))
       crash(id)
     },
-    tell,
+    inject,
     connect: next => {
       blockOf = next
     },
@@ -140,13 +140,13 @@ export function quorumCluster(): QuorumCluster {
     passUntil: time => {
       for (let next = earliest(); next && next.due <= time; next = earliest()) {
         now = next.due
-        fire(next.id, next.living, next.timer)
+        fire(next.id, next.live, next.timer)
       }
       now = time
     },
     up,
     see: id => {
-      const { node, state } = alive.get(id) as Living
+      const { node, state } = alive.get(id) as LiveNode
       return see(node, state)
     },
   }

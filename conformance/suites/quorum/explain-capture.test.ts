@@ -16,11 +16,11 @@ const build = { kind: 'SyncServiceBuild', ring: { rep: 1, seq: 5 }, services: [5
 const barrier = { kind: 'SyncBarrier', ring: { rep: 1, seq: 5 } } as const
 const info = (flags: number) => ({ kind: 'VotequorumNodeInfo', nodeid: 1, votes: 1, expectedVotes: 2, flags }) as const
 
-type Said = typeof build | typeof barrier | ReturnType<typeof info>
+type Message = typeof build | typeof barrier | ReturnType<typeof info>
 
 /** Captures these multicasts of node 1 on a singleton ring, and reads the rings back. */
-function wire(...said: readonly Said[]) {
-  const sent = said.map((message, i): Sent => {
+function wire(...messages: readonly Message[]) {
+  const sent = messages.map((message, i): Sent => {
     const sync = message.kind !== 'VotequorumNodeInfo'
     const body = sync ? encodeSync(message) : encodeService(message)
     const piece = encodeGroupMessage({ groups: [sync ? 'sync' : 'a'], body }, 'little')
@@ -48,7 +48,7 @@ it('reconstructs the members and messages of a ring', () => {
   const [ring, ...others] = wire(info(8), build, info(8), barrier)
   expect(others).toEqual([])
   expect(ring).toMatchObject({ rep: 1, seq: 5, members: [1] })
-  expect(ring?.said.map(one => one.payload.kind)).toEqual(['NodeInfo', 'ServiceBuild', 'NodeInfo', 'Barrier'])
+  expect(ring?.messages.map(one => one.payload.kind)).toEqual(['NodeInfo', 'ServiceBuild', 'NodeInfo', 'Barrier'])
 })
 
 it('reproduces the messages and status of a node from its packets', () => {

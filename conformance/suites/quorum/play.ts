@@ -4,7 +4,7 @@ import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { configureNode, machineConfigs, type Speaking } from '../../../src/runtime/control/configure.ts'
 import { type QuorumCluster, quorumCluster } from './cluster.ts'
 import { replayLog } from './replay-log.ts'
-import { type Act, differences, type LoggedRun, type Mismatch, type Scenario, type Seen } from './scenario.ts'
+import { type Action, differences, type LoggedRun, type Mismatch, type Scenario, type Seen } from './scenario.ts'
 
 /** The result of a scenario. `looks` counts the comparisons, one for each node at each observation. */
 export type Played =
@@ -20,18 +20,18 @@ export type Boot = 'joining' | 'alone first'
  * nodes that start together may or may not form singleton rings first, and no outcome should depend on that.
  */
 export function play(scenario: Scenario, machine: AnyMachine, boot: Boot = 'joining'): Played {
-  const stranger = neverStarted(scenario.acts)
-  if (stranger !== undefined) return { name: scenario.name, leftOut: `node ${stranger} is seen, but no step starts it` }
+  const foreign = neverStarted(scenario.actions)
+  if (foreign !== undefined) return { name: scenario.name, leftOut: `node ${foreign} is seen, but no step starts it` }
   return new Player(scenario, machine, boot).play()
 }
 
 /** Replays each node of a run from its own log. */
-export function playLogs({ name, conf, logs, orders = [] }: LoggedRun, machine: AnyMachine): Played {
+export function playLogs({ name, conf, logs, changes = [] }: LoggedRun, machine: AnyMachine): Played {
   // These options lower the expected votes at points that the log does not show.
   const tables = !conf.quorum.lastManStanding && !conf.quorum.allowDownscale
   const played = logs.map(({ node, entries, looks }) => {
     const made = votequorumNode(conf, machine, node, 'Synchronised')
-    return made ? replayLog(made, { entries, looks, orders }, tables) : { looks: 0, mismatches: [] }
+    return made ? replayLog(made, { entries, looks, changes }, tables) : { looks: 0, mismatches: [] }
   })
   return {
     name,
@@ -57,7 +57,7 @@ class Player {
   readonly #machine: AnyMachine
   readonly #cluster: QuorumCluster = quorumCluster()
   /** The times at which pending crashes and partitions will be detected. */
-  #noticed: number[] = []
+  #detections: number[] = []
   #looks = 0
   #step = 0
   readonly #mismatches: Mismatch[] = []
@@ -69,44 +69,44 @@ class Player {
   }
 
   play(): Played {
-    for (const act of this.#scenario.acts) {
-      this.#passUntil(act.at)
-      switch (act.kind) {
+    for (const action of this.#scenario.actions) {
+      this.#passUntil(action.at)
+      switch (action.kind) {
         case 'start': {
-          const node = votequorumNode(this.#scenario.conf, this.#machine, act.node, 'AtOnce')
-          if (node) this.#cluster.start(act.node, node, this.#boot === 'alone first')
+          const node = votequorumNode(this.#scenario.conf, this.#machine, action.node, 'AtOnce')
+          if (node) this.#cluster.start(action.node, node, this.#boot === 'alone first')
           this.#cluster.settle()
           break
         }
         case 'crash':
-          this.#cluster.crash(act.node)
-          this.#noticed.push(act.at + this.#scenario.detection)
+          this.#cluster.crash(action.node)
+          this.#detections.push(action.at + this.#scenario.detection)
           break
         case 'leave':
-          this.#cluster.leave(act.node)
+          this.#cluster.leave(action.node)
           this.#cluster.settle()
           break
         case 'ask':
-          this.#cluster.tell(act.node, act.signal)
+          this.#cluster.inject(action.node, action.signal)
           break
         case 'split':
-          this.#cluster.connect(blocksOf(act.blocks))
-          this.#noticed.push(act.at + this.#scenario.detection)
+          this.#cluster.connect(blocksOf(action.blocks))
+          this.#detections.push(action.at + this.#scenario.detection)
           break
         case 'heal':
           this.#cluster.connect(() => 0)
           this.#cluster.settle()
           break
         case 'look':
-          this.#look(act.label, act.seen)
+          this.#look(action.label, action.seen)
       }
     }
     return { name: this.#scenario.name, looks: this.#looks, mismatches: this.#mismatches }
   }
 
   #passUntil(time: number): void {
-    const due = this.#noticed.filter(at => at <= time).sort((a, b) => a - b)
-    this.#noticed = this.#noticed.filter(at => at > time)
+    const due = this.#detections.filter(at => at <= time).sort((a, b) => a - b)
+    this.#detections = this.#detections.filter(at => at > time)
     for (const at of due) {
       this.#cluster.passUntil(at)
       this.#cluster.settle()
@@ -137,14 +137,14 @@ function blocksOf(blocks: readonly (readonly NodeId[])[]): (id: NodeId) => numbe
 }
 
 /** Finds an observed member that the scenario never starts, which means that a foreign node took part. */
-export function neverStarted(acts: readonly Act[]): NodeId | undefined {
+export function neverStarted(actions: readonly Action[]): NodeId | undefined {
   const started = new Set<NodeId>()
-  for (const act of acts) {
-    if (act.kind === 'start') started.add(act.node)
-    if (act.kind !== 'look') continue
-    for (const seen of act.seen.values()) {
-      const stranger = seen.members.find(id => !started.has(id))
-      if (stranger !== undefined) return stranger
+  for (const action of actions) {
+    if (action.kind === 'start') started.add(action.node)
+    if (action.kind !== 'look') continue
+    for (const seen of action.seen.values()) {
+      const foreign = seen.members.find(id => !started.has(id))
+      if (foreign !== undefined) return foreign
     }
   }
   return undefined

@@ -8,7 +8,7 @@ import { linkMachines, loadSpecs, packageRoot } from '../../../src/specs/load.ts
 import { play } from './play.ts'
 import { readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
-import type { Act, Scenario, Seen } from './scenario.ts'
+import type { Action, Scenario, Seen } from './scenario.ts'
 
 const { program } = await loadSpecs()
 if (!program) throw new Error('the shipped specs have errors')
@@ -22,14 +22,14 @@ function configuration(nodes: number, quorum: string): string {
   const list = Array.from({ length: nodes }, (_, i) => `node {\nring0_addr: 127.0.0.${i + 1}\nnodeid: ${i + 1}\n}\n`)
   return `totem {\nversion: 2\ntransport: udpu\n}\nnodelist {\n${list.join('')}}\nquorum {\nprovider: corosync_votequorum\n${quorum}}\n`
 }
-function scenario(nodes: number, quorum: string, acts: readonly Act[], detection = 0): Scenario {
+function scenario(nodes: number, quorum: string, actions: readonly Action[], detection = 0): Scenario {
   const { conf, diagnostics } = readCorosyncConf(configuration(nodes, quorum), 'test.conf')
   if (!conf) throw new Error(diagnostics[0]?.message)
-  return { name: 'test', conf, acts, detection }
+  return { name: 'test', conf, actions, detection }
 }
 
-const start = (at: number, ...nodes: number[]): Act[] => nodes.map(node => ({ at, kind: 'start', node }))
-const look = (at: number, seen: Record<number, Seen>): Act => ({
+const start = (at: number, ...nodes: number[]): Action[] => nodes.map(node => ({ at, kind: 'start', node }))
+const look = (at: number, seen: Record<number, Seen>): Action => ({
   at,
   kind: 'look',
   label: `at ${at}`,
@@ -40,7 +40,7 @@ describe('running scenarios', () => {
   it('detects a crash after the detection time, and lets timers fire in between', () => {
     const quorum = 'last_man_standing: 1\nlast_man_standing_window: 1000\n'
     const three = { members: [1, 2, 3], quorate: true }
-    const acts = [
+    const actions = [
       ...start(0, 1, 2, 3, 4),
       { at: 100, kind: 'crash', node: 4 } as const,
       look(599, {
@@ -51,15 +51,15 @@ describe('running scenarios', () => {
       look(601, { 1: { ...three, expected: 4 }, 2: { ...three, expected: 4 }, 3: { ...three, expected: 4 } }),
       look(1601, { 1: { ...three, expected: 3, quorum: 2 }, 2: three, 3: three }),
     ]
-    expect(play(scenario(4, quorum, acts, 500), machine)).toEqual({ name: 'test', looks: 9, mismatches: [] })
+    expect(play(scenario(4, quorum, actions, 500), machine)).toEqual({ name: 'test', looks: 9, mismatches: [] })
   })
 
   it('reports the step, node and field of a mismatch', () => {
-    const acts = [
+    const actions = [
       ...start(0, 1, 2),
       look(1, { 1: { members: [1, 2], quorate: false, quorum: 3 }, 3: { members: [3], quorate: true } }),
     ]
-    expect(play(scenario(3, '', acts), machine)).toEqual({
+    expect(play(scenario(3, '', actions), machine)).toEqual({
       name: 'test',
       leftOut: 'node 3 is seen, but no step starts it',
     })
@@ -86,7 +86,7 @@ describe('running scenarios', () => {
       ...readdirSync(vqsim)
         .filter(name => name.endsWith('.json'))
         .map(name => readVqsim(path.join(vqsim, name))),
-    ].flatMap(one => ('acts' in one ? [one] : []))
+    ].flatMap(one => ('actions' in one ? [one] : []))
     for (const boot of ['joining', 'alone first'] as const) {
       const played = all.map(one => play(one, machine, boot)).flatMap(one => ('looks' in one ? [one] : []))
       expect(played.length).toBeGreaterThan(50)
@@ -116,7 +116,7 @@ describe('a recorded run', () => {
     writeFileSync(path.join(folder, 'events.json'), JSON.stringify(events))
     writeFileSync(path.join(folder, 'corosync.conf'), configuration(2, ''))
     const read = readReal(folder)
-    return 'acts' in read ? play(read, machine) : read
+    return 'actions' in read ? play(read, machine) : read
   }
   it('is replayed with the changes made by corosync-quorumtool', () => {
     expect(

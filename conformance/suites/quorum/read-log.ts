@@ -35,7 +35,7 @@ export function readLog(text: string, year: number): LogEntry[] {
   let from = 0
   /** A reply to one client is logged like a notification to all, and has to be skipped. */
   let answering = false
-  let told = false
+  let notifying = false
   for (const line of text.split('\n')) {
     const time = stamp.exec(line)
     const found = logLine(line)
@@ -49,13 +49,13 @@ export function readLog(text: string, year: number): LogEntry[] {
     if (said.startsWith('Corosync Cluster Engine')) entries.push({ at, kind: 'start' })
     else if (said.startsWith('Sync members[')) entries.push({ at, kind: 'ring', members: numbers.slice(1) })
     else if (said.startsWith('sending initial status') && subsystem === 'VOTEQ') answering = true
-    else if (said.startsWith('sending quorum notification to (nil)')) told = true
+    else if (said.startsWith('sending quorum notification to (nil)')) notifying = true
     else if (said.startsWith('Sending nodelist callback') && !answering)
       entries.push({ at, kind: 'turn', ring: said.slice(said.lastIndexOf(' ') + 1) })
     else if (said.startsWith('Sending quorum callback')) {
-      if (told && !answering) entries.push({ at, kind: 'told', quorate: first === 1 })
+      if (notifying && !answering) entries.push({ at, kind: 'told', quorate: first === 1 })
       answering = false
-      told = false
+      notifying = false
     } else if (said.startsWith('Committing synchronization for corosync vote quorum'))
       entries.push({ at, kind: 'activate' })
     else if (said.startsWith('got nodeinfo message')) from = first

@@ -6,7 +6,7 @@ import { type Rec, rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { neverStarted } from './play.ts'
 import { readLog } from './read-log.ts'
-import type { Act, LeftOut, LoggedRun, Scenario, Seen } from './scenario.ts'
+import type { Action, LeftOut, LoggedRun, Scenario, Seen } from './scenario.ts'
 
 /** One entry of events.json: `t` is the time in seconds, and `ev` the kind of event. */
 interface Entry {
@@ -47,21 +47,21 @@ export function readReal(folder: string): Scenario | LoggedRun | LeftOut {
     return { name, leftOut: `events.json: ${(error as Error).message}` }
   }
   const begin = entries[0]?.t ?? 0
-  const acts: Act[] = []
+  const actions: Action[] = []
   for (const entry of entries) {
-    const made = actsOf(
+    const made = actionsOf(
       entry,
       (entry.t - begin) * 1000,
       conf.nodes.map(node => node.id),
     )
     // The outcome of such an event depends on timing below the membership layer, so the run is replayed from its logs.
     if (!made) return readLogs(folder)
-    acts.push(...made)
+    actions.push(...made)
   }
-  if (!acts.some(act => act.kind === 'look')) return { name, leftOut: 'nothing was looked at' }
-  if (neverStarted(acts) !== undefined) return readLogs(folder)
+  if (!actions.some(action => action.kind === 'look')) return { name, leftOut: 'nothing was looked at' }
+  if (neverStarted(actions) !== undefined) return readLogs(folder)
   // A new ring forms after the token timeout and then the consensus timeout.
-  return { name, conf, acts, detection: conf.totem.token + conf.totem.consensus }
+  return { name, conf, actions, detection: conf.totem.token + conf.totem.consensus }
 }
 
 /** Reads a run from the log of each node, nI.corosync.log.gz. */
@@ -81,25 +81,25 @@ export function readLogs(folder: string): LoggedRun | LeftOut {
     )
     return [{ node: id, entries: readLog(gunzipSync(readFileSync(log)).toString('utf8'), year), looks }]
   })
-  const orders = entries.flatMap(({ ev, t, cmd = '', node = 0 }) => {
-    const signal = ev === 'cmd' ? askedBy(cmd, node) : undefined
+  const changes = entries.flatMap(({ ev, t, cmd = '', node = 0 }) => {
+    const signal = ev === 'cmd' ? signalOf(cmd, node) : undefined
     return signal && signal !== 'nothing' ? [{ at: t * 1000, payload: payloadOf(signal, node) }] : []
   })
-  return logs.length > 0 ? { name, conf, logs, orders } : { name, leftOut: 'there is no log' }
+  return logs.length > 0 ? { name, conf, logs, changes } : { name, leftOut: 'there is no log' }
 }
 
-const noActs = ['capture', 'capture_stop', 'exited']
+const ignoredEvents = ['capture', 'capture_stop', 'exited']
 
-function actsOf(entry: Entry, at: number, nodes: readonly NodeId[]): Act[] | undefined {
+function actionsOf(entry: Entry, at: number, nodes: readonly NodeId[]): Action[] | undefined {
   const { ev, node = 0, sig, groups = [], label = '', rows = [], cmd = '' } = entry
   if (ev === 'cmd') {
-    const signal = askedBy(cmd, node)
+    const signal = signalOf(cmd, node)
     return signal && (signal === 'nothing' ? [] : [{ at, kind: 'ask', node, signal }])
   }
   const link = /^link (down|up) node (\d+)$/.exec(ev)
   if (link?.[1] === 'up') return [{ at, kind: 'heal' }]
   if (link) return [{ at, kind: 'split', blocks: [nodes.filter(id => id !== Number(link[2])), [Number(link[2])]] }]
-  if (noActs.includes(ev)) return []
+  if (ignoredEvents.includes(ev)) return []
   if (ev === 'start') return [{ at, kind: 'start', node }]
   if (ev === 'signal' && sig === 'SIGKILL') return [{ at, kind: 'crash', node }]
   if ((ev === 'signal' && sig === 'SIGTERM') || ev === 'cfgtool -H') return [{ at, kind: 'leave', node }]
@@ -111,11 +111,11 @@ function actsOf(entry: Entry, at: number, nodes: readonly NodeId[]): Act[] | und
 }
 
 /** Translates a corosync-quorumtool command to a signal. Returns 'nothing' for a query, and `undefined` for any other program. */
-function askedBy(command: string, node: NodeId): Named | 'nothing' | undefined {
-  const [program = '', ...words] = command.trim().split(/\s+/)
+function signalOf(command: string, node: NodeId): Named | 'nothing' | undefined {
+  const [program = '', ...args] = command.trim().split(/\s+/)
   if (!/(?:^|\/)corosync-quorumtool$/.test(program)) return undefined
   const numberOf = (option: string) => {
-    const text = words.map((word, i) => (word === option ? words[i + 1] : word.startsWith(option) ? word.slice(2) : ''))
+    const text = args.map((arg, i) => (arg === option ? args[i + 1] : arg.startsWith(option) ? arg.slice(2) : ''))
     return Number(text.find(Boolean) || Number.NaN)
   }
   const [expected, votes, other] = [numberOf('-e'), numberOf('-v'), numberOf('-n')]

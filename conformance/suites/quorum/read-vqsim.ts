@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import type { Act, LeftOut, Scenario, Seen } from './scenario.ts'
+import type { Action, LeftOut, Scenario, Seen } from './scenario.ts'
 
 /** NAME.json: the state of every node that is up after each command, as [partition, quorate, view]. */
 interface File {
@@ -35,7 +35,7 @@ export function readVqsim(file: string): Scenario | LeftOut {
   const { conf, diagnostics } = readCorosyncConf(text, confFile)
   if (!conf) return { name, leftOut: diagnostics.map(one => one.message).join('; ') }
   if (refusedByAll(file.replace(/\.json$/, '.out'), Object.keys(recorded.nodes).length))
-    return { name, conf, acts: refusal(Object.keys(recorded.nodes).map(Number)), detection: 0 }
+    return { name, conf, actions: refusal(Object.keys(recorded.nodes).map(Number)), detection: 0 }
   const simulator = new Simulator(Object.keys(recorded.nodes).map(Number))
   for (const { cmd, state } of recorded.steps) {
     const refused = simulator.run(cmd)
@@ -46,7 +46,7 @@ export function readVqsim(file: string): Scenario | LeftOut {
     ])
     simulator.look(cmd, new Map(seen))
   }
-  return { name, conf, acts: simulator.acts, detection: 0 }
+  return { name, conf, actions: simulator.actions, detection: 0 }
 }
 
 /** Whether every node refused the configuration. vqsim continues after that, but its later output is meaningless. */
@@ -58,14 +58,14 @@ function refusedByAll(file: string, nodes: number): boolean {
   )
 }
 
-function refusal(nodes: readonly NodeId[]): Act[] {
+function refusal(nodes: readonly NodeId[]): Action[] {
   const starts = nodes.map(node => ({ at: 0, kind: 'start', node }) as const)
   return [...starts, { at: pause, kind: 'look', label: 'refused', seen: new Map() }]
 }
 
 /** Translates the commands of vqsim into actions. */
 class Simulator {
-  readonly acts: Act[] = []
+  readonly actions: Action[] = []
   readonly #first: readonly NodeId[]
   readonly #partition = new Map<NodeId, number>()
   #now = 0
@@ -87,7 +87,7 @@ class Simulator {
         for (const [partition, ids] of args.map(moves)) for (const id of ids) this.#start(id, partition)
         return undefined
       case 'down':
-        this.acts.push({ at: this.#now, kind: 'crash', node: Number(args[0]) })
+        this.actions.push({ at: this.#now, kind: 'crash', node: Number(args[0]) })
         return undefined
       case 'split':
       case 'move':
@@ -103,7 +103,7 @@ class Simulator {
       case 'qdevice':
         if (args[0] !== 'on') return `the command qdevice ${args[0]} is not there yet`
         for (const id of (args[1] ?? '').split(',').map(Number))
-          this.acts.push({ at: this.#now, kind: 'ask', node: id, signal: registered })
+          this.actions.push({ at: this.#now, kind: 'ask', node: id, signal: registered })
         this.#polls ??= this.#now + firstPoll
         return undefined
       case 'wait':
@@ -117,19 +117,19 @@ class Simulator {
   look(label: string, seen: ReadonlyMap<NodeId, Seen>): void {
     this.#now += pause
     if (this.#polls !== undefined && this.#now >= this.#polls) throw new Error('the device would have polled')
-    this.acts.push({ at: this.#now, kind: 'look', label, seen })
+    this.actions.push({ at: this.#now, kind: 'look', label, seen })
   }
 
   #start(id: NodeId, partition: number): void {
     this.#partition.set(id, partition)
     this.#connect()
-    this.acts.push({ at: this.#now, kind: 'start', node: id })
+    this.actions.push({ at: this.#now, kind: 'start', node: id })
   }
 
   #connect(): void {
     const numbers = [...new Set(this.#partition.values())]
     const blocks = numbers.map(number => [...this.#partition].filter(([, one]) => one === number).map(([id]) => id))
-    this.acts.push({ at: this.#now, kind: 'split', blocks })
+    this.actions.push({ at: this.#now, kind: 'split', blocks })
   }
 }
 

@@ -4,7 +4,7 @@ import { key, type Rec, rec, setOf } from '../../../src/core/value.ts'
 import { nodeInfoFlags } from '../../../src/specs/externs/services.ts'
 import { counted, see } from './info.ts'
 import type { LogEntry, LoggedInfo } from './read-log.ts'
-import { differences, type LoggedLook, type Mismatch, type Order } from './scenario.ts'
+import { differences, type LoggedLook, type Mismatch, type VoteChange } from './scenario.ts'
 
 /** Votequorum's number among the services. */
 export const votequorum = 5
@@ -12,7 +12,7 @@ export const votequorum = 5
 export interface Logged {
   readonly entries: readonly LogEntry[]
   readonly looks: readonly LoggedLook[]
-  readonly orders?: readonly Order[]
+  readonly changes?: readonly VoteChange[]
 }
 
 /**
@@ -22,10 +22,10 @@ export interface Logged {
  */
 export function replayLog(
   node: Node,
-  { entries, looks, orders = [] }: Logged,
+  { entries, looks, changes = [] }: Logged,
   tables: boolean,
 ): { readonly looks: number; readonly mismatches: readonly Mismatch[] } {
-  const replay = new Replay(node, orders)
+  const replay = new Replay(node, changes)
   let next = 0
   for (const entry of entries) {
     for (let look = looks[next]; look && look.at < entry.at; look = looks[++next]) replay.look(look)
@@ -39,25 +39,25 @@ class Replay {
   looks = 0
   readonly mismatches: Mismatch[] = []
   readonly #node: Node
-  readonly #orders: readonly Order[]
+  readonly #changes: readonly VoteChange[]
   #state: NodeState | undefined
   readonly #timers = new Map<string, { readonly due: number; readonly timer: Named }>()
   #now = 0
   /** The node's own nodeinfo messages that are not yet delivered, and its notifications that the log has not yet shown. */
-  #said: string[] = []
-  #told: boolean[] = []
+  #pendingInfo: string[] = []
+  #notifications: boolean[] = []
 
-  constructor(node: Node, orders: readonly Order[]) {
+  constructor(node: Node, changes: readonly VoteChange[]) {
     this.#node = node
-    this.#orders = orders
+    this.#changes = changes
   }
 
   take(entry: LogEntry, tables: boolean): void {
     this.#passUntil(entry.at)
-    if (entry.kind === 'told') this.#compare('a verdict', 'quorate', entry.quorate, this.#told.shift())
+    if (entry.kind === 'told') this.#compare('a verdict', 'quorate', entry.quorate, this.#notifications.shift())
     else if (entry.kind === 'counted') this.#compareTables(entry.nodes, tables)
     else {
-      if (this.#told.length > 0) this.#compare('no verdict', 'quorate', undefined, this.#told.shift())
+      if (this.#notifications.length > 0) this.#compare('no verdict', 'quorate', undefined, this.#notifications.shift())
       this.#input(entry)
     }
   }
@@ -66,27 +66,27 @@ class Replay {
     switch (entry.kind) {
       case 'start':
         this.#timers.clear()
-        this.#said = []
+        this.#pendingInfo = []
         this.#state = initialState(this.#node, this.#state)
         this.#step({ kind: 'start' })
         break
       case 'ring': {
         const ring = rec({ rep: entry.members[0] ?? 0, seq: 0 })
-        this.#hear({ kind: 'Regular', ring, members: setOf(entry.members) })
+        this.#signal({ kind: 'Regular', ring, members: setOf(entry.members) })
         break
       }
       case 'turn':
-        this.#hear({ kind: 'Turn', service: votequorum })
+        this.#signal({ kind: 'Turn', service: votequorum })
         break
       case 'activate':
-        this.#hear({ kind: 'Activate', service: votequorum })
+        this.#signal({ kind: 'Activate', service: votequorum })
         break
       case 'heard':
-        this.#heard(entry.from, entry.about, entry.info)
+        this.#deliverNodeInfo(entry.from, entry.about, entry.info)
         break
       case 'changed': {
-        const [order] = [...this.#orders].sort((a, b) => Math.abs(a.at - entry.at) - Math.abs(b.at - entry.at))
-        if (order) this.#hear({ kind: 'Deliver', payload: order.payload, from: entry.from })
+        const [change] = [...this.#changes].sort((a, b) => Math.abs(a.at - entry.at) - Math.abs(b.at - entry.at))
+        if (change) this.#signal({ kind: 'Deliver', payload: change.payload, from: entry.from })
         break
       }
       case 'shut down':
@@ -95,7 +95,7 @@ class Replay {
 
   #compareTables(logged: ReadonlyMap<NodeId, string>, tables: boolean): void {
     if (tables && this.#state && logged.size > 0)
-      this.#compare('a count', 'known', shown(logged), shown(counted(this.#state)))
+      this.#compare('a count', 'known', formatTable(logged), formatTable(counted(this.#state)))
   }
 
   look({ at, label, seen }: LoggedLook): void {
@@ -106,15 +106,15 @@ class Replay {
     for (const one of found) this.mismatches.push({ look: this.looks, label, node: this.#node.self, ...one })
   }
 
-  #heard(from: NodeId, about: number, { votes, expected, flags }: LoggedInfo): void {
+  #deliverNodeInfo(from: NodeId, about: number, { votes, expected, flags }: LoggedInfo): void {
     const payload = rec({
       ...{ kind: 'NodeInfo', about: about === 0 ? null : about, votes, expected },
       flags: nodeInfoFlags(flags),
     })
-    const mine = from === this.#node.self && about === from ? this.#said.shift() : undefined
+    const mine = from === this.#node.self && about === from ? this.#pendingInfo.shift() : undefined
     // The first nodeinfo of an incarnation is sent before any ring exists, and the machine does not emit it.
     if (mine !== undefined) this.#compare('its own nodeinfo', 'said', key(payload), mine)
-    this.#hear({ kind: 'Deliver', payload, from })
+    this.#signal({ kind: 'Deliver', payload, from })
   }
 
   #passUntil(time: number): void {
@@ -128,7 +128,7 @@ class Replay {
     this.#now = time
   }
 
-  #hear(signal: Readonly<Record<string, unknown>> & { readonly kind: string }): void {
+  #signal(signal: Readonly<Record<string, unknown>> & { readonly kind: string }): void {
     this.#step({ kind: 'signal', signal: rec(signal) as Named })
   }
 
@@ -142,8 +142,8 @@ class Replay {
       if (effect.kind === 'cancel') this.#timers.delete(key(effect.timer))
       if (effect.kind !== 'emit') continue
       const { signal } = effect as { signal: Named & { payload?: Rec & { about?: number }; quorate?: boolean } }
-      if (signal.kind === 'Multicast' && signal.payload?.about === this.#node.self) this.#said.push(key(signal.payload))
-      if (signal.kind === 'QuorumChanged') this.#told.push(signal.quorate === true)
+      if (signal.kind === 'Multicast' && signal.payload?.about === this.#node.self) this.#pendingInfo.push(key(signal.payload))
+      if (signal.kind === 'QuorumChanged') this.#notifications.push(signal.quorate === true)
     }
   }
 
@@ -157,7 +157,7 @@ class Replay {
   }
 }
 
-function shown(nodes: ReadonlyMap<NodeId, string>): string {
+function formatTable(nodes: ReadonlyMap<NodeId, string>): string {
   return [...nodes]
     .sort(([a], [b]) => a - b)
     .map(([id, one]) => `${id}: ${one}`)

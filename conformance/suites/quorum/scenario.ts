@@ -7,12 +7,12 @@ import type { LogEntry } from './read-log.ts'
 export interface Scenario {
   readonly name: string
   readonly conf: CorosyncConf
-  readonly acts: readonly Act[]
+  readonly actions: readonly Action[]
   /** The time until the loss of a member is detected. */
   readonly detection: number
 }
 
-export type Act = { readonly at: number } & (
+export type Action = { readonly at: number } & (
   | { readonly kind: 'start' | 'crash' | 'leave'; readonly node: NodeId }
   /** A request from a local client: an operator, or a quorum device that registers and never polls. */
   | { readonly kind: 'ask'; readonly node: NodeId; readonly signal: Named }
@@ -45,11 +45,11 @@ export interface LoggedRun {
     readonly looks: readonly LoggedLook[]
   }[]
   /** The operators' changes with their approximate times. The logs show that a change occurred, but not its values. */
-  readonly orders?: readonly Order[]
+  readonly changes?: readonly VoteChange[]
 }
 
 /** A change of votes or of expected votes, as the nodes send it to each other. */
-export interface Order {
+export interface VoteChange {
   readonly at: number
   readonly payload: Rec
 }

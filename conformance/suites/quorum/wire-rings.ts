@@ -5,7 +5,7 @@ import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import type { CommitToken, Mcast } from '../../../src/formats/totem/packet.ts'
 import { decodePayload, latin1 } from '../../../src/formats/totem/payload.ts'
 import { decodeServices } from '../../../src/specs/externs/services.ts'
-import { nothingOpen, type Open, reassemble } from '../wire/reassemble.ts'
+import { noFragments, type Fragments, reassemble } from '../wire/reassemble.ts'
 
 /** A ring in a capture: how it formed, and its synchronisation and votequorum messages. */
 export interface WireRing {
@@ -18,7 +18,7 @@ export interface WireRing {
   /** The previous ring of each member, as far as the commit tokens give it. */
   readonly old: ReadonlyMap<NodeId, RingName>
   /** The messages in the ring's total order. */
-  readonly said: readonly WireMessage[]
+  readonly messages: readonly WireMessage[]
 }
 
 export interface RingName {
@@ -34,7 +34,7 @@ export interface WireMessage {
 }
 
 /** The kinds of synchronisation and votequorum messages. */
-const heard = ['ServiceBuild', 'Barrier', 'NodeInfo', 'Reconfigure']
+const relevantKinds = ['ServiceBuild', 'Barrier', 'NodeInfo', 'Reconfigure']
 
 /** Returns the rings of a capture, sorted by sequence number. Only the first copy of a retransmitted multicast counts. */
 export function wireRings(datagrams: Iterable<Datagram | CaptureFault>): WireRing[] {
@@ -43,7 +43,7 @@ export function wireRings(datagrams: Iterable<Datagram | CaptureFault>): WireRin
   return reader.rings()
 }
 
-interface Met extends RingName {
+interface PartialRing extends RingName {
   at: number | undefined
   members: readonly NodeId[] | undefined
   readonly old: Map<NodeId, RingName>
@@ -51,49 +51,49 @@ interface Met extends RingName {
 }
 
 class Reader {
-  readonly #rings = new Map<string, Met>()
-  readonly #open = new Map<NodeId, Open>()
+  readonly #rings = new Map<string, PartialRing>()
+  readonly #open = new Map<NodeId, Fragments>()
 
   take({ payload, time }: Datagram): void {
     const found = decodePacket(payload)
     if (!('packet' in found)) return
     const { packet } = found
-    if (packet.kind === 'CommitToken') this.#form(packet, time / 1000)
-    if (packet.kind === 'Mcast') this.#say(packet, time / 1000)
+    if (packet.kind === 'CommitToken') this.#readCommit(packet, time / 1000)
+    if (packet.kind === 'Mcast') this.#readMcast(packet, time / 1000)
   }
 
   rings(): WireRing[] {
     return [...this.#rings.values()]
       .sort((a, b) => a.seq - b.seq || a.rep - b.rep)
       .map(({ rep, seq, at, members = [rep], old, packets }) => {
-        const said = [...packets].sort(([a], [b]) => a - b).flatMap(([, messages]) => messages)
-        return { rep, seq, at, members: [...members].sort((a, b) => a - b), old, said }
+        const messages = [...packets].sort(([a], [b]) => a - b).flatMap(([, carried]) => carried)
+        return { rep, seq, at, members: [...members].sort((a, b) => a - b), old, messages }
       })
   }
 
-  #form({ ring, addr, membList, membIndex }: CommitToken, at: number): void {
-    const met = this.#ring(ring, at)
-    met.members = addr
+  #readCommit({ ring, addr, membList, membIndex }: CommitToken, at: number): void {
+    const partial = this.#ring(ring, at)
+    partial.members = addr
     for (const [i, entry] of membList.slice(0, membIndex).entries()) {
-      met.old.set(addr[i] as NodeId, { rep: entry.ring.rep, seq: entry.ring.seq })
+      partial.old.set(addr[i] as NodeId, { rep: entry.ring.rep, seq: entry.ring.seq })
       this.#ring(entry.ring)
     }
   }
 
-  #say({ ring, seq, systemFrom: from, payload, order }: Mcast, at: number): void {
+  #readMcast({ ring, seq, systemFrom: from, payload, order }: Mcast, at: number): void {
     const { packets } = this.#ring(ring, at)
     if (packets.has(seq)) return
     const found = decodePayload(payload, order)
     if (!('payload' in found)) return
-    const { messages, open } = reassemble(this.#open.get(from) ?? nothingOpen, found.payload)
+    const { messages, open } = reassemble(this.#open.get(from) ?? noFragments, found.payload)
     this.#open.set(from, open)
     const payloads = messages.flatMap(one => decodeServices(latin1(one))) as (Rec & Named)[]
-    const told = payloads.filter(({ kind }) => heard.includes(kind)).map(one => ({ at, from, payload: one }))
-    packets.set(seq, told)
-    for (const { payload } of told) if (payload.kind === 'ServiceBuild') this.#ring(ringOf(payload))
+    const relevant = payloads.filter(({ kind }) => relevantKinds.includes(kind)).map(one => ({ at, from, payload: one }))
+    packets.set(seq, relevant)
+    for (const { payload } of relevant) if (payload.kind === 'ServiceBuild') this.#ring(ringOf(payload))
   }
 
-  #ring({ rep, seq }: RingName, at?: number): Met {
+  #ring({ rep, seq }: RingName, at?: number): PartialRing {
     const name = `${rep}.${seq}`
     const known = this.#rings.get(name) ?? { rep, seq, at, members: undefined, old: new Map(), packets: new Map() }
     known.at ??= at

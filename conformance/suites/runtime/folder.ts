@@ -8,9 +8,9 @@ import { packageRoot } from '../../../src/specs/load.ts'
 export interface Started {
   readonly child: ChildProcess
   /** Waits until the output from now on contains this text; rejects if the process exits first. */
-  readonly says: (text: string) => Promise<void>
+  readonly prints: (text: string) => Promise<void>
   /** Waits for the exit and returns all output; rejects if the exit code differs. */
-  readonly ends: (code: number | null) => Promise<string>
+  readonly exits: (code: number | null) => Promise<string>
 }
 
 /** Milliseconds after which a process counts as hanging. */
@@ -35,8 +35,8 @@ export class Folder {
     writeFileSync(path.join(this.#path, name), text)
   }
 
-  muster(words: string): Started {
-    return this.node('node_modules/muster-ha/dist/src/cli/main.js', ...words.split(' '))
+  muster(command: string): Started {
+    return this.node('node_modules/muster-ha/dist/src/cli/main.js', ...command.split(' '))
   }
 
   node(...args: readonly string[]): Started {
@@ -53,13 +53,13 @@ export class Folder {
     const failure = (what: string) => new Error(`${args.join(' ')}: ${what}\n${output}`)
     return {
       child,
-      says: text =>
+      prints: text =>
         new Promise((resolve, reject) => {
           const from = output.length
           child.on('output', () => output.includes(text, from) && resolve())
           void closed.then(() => reject(failure(`ended without saying ${text}`)))
         }),
-      ends: async expected => {
+      exits: async expected => {
         const [code] = await closed
         if (code !== expected) throw failure(`exit ${code}, not ${expected}`)
         return output

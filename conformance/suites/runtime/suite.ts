@@ -9,19 +9,19 @@ import { Folder } from './folder.ts'
 
 /** Compiles and runs the manual's examples for `muster-ha/runtime`, and tests behaviour that needs real processes. */
 export async function runtime(): Promise<SuiteResult> {
-  const scenes = { commands, library, finding, silence, quorum }
+  const scenarios = { commands, library, finding, silence, quorum }
   const failures = []
-  for (const [name, scene] of Object.entries(scenes)) {
+  for (const [name, scenario] of Object.entries(scenarios)) {
     const folder = new Folder()
     try {
-      await scene(folder)
+      await scenario(folder)
     } catch (error) {
       failures.push({ name, lines: String(error).split('\n') })
     } finally {
       folder.remove()
     }
   }
-  const played = Object.keys(scenes).length
+  const played = Object.keys(scenarios).length
   return { suite: 'runtime', played, matched: played - failures.length, looks: played, failures, leftOut: [] }
 }
 
@@ -35,7 +35,7 @@ function commandsOf(block = ''): string[] {
 }
 
 /** Returns an `--address` option with free ports, since the default ports may be in use. */
-async function elsewhere(nodes: number): Promise<string> {
+async function addressOption(nodes: number): Promise<string> {
   const pairs = Object.entries(await freeAddresses(nodes)).map(pair => pair.join('='))
   return `--address ${pairs.join()}`
 }
@@ -61,62 +61,62 @@ async function compile(folder: Folder, edit = (text: string) => text): Promise<v
   folder.write('mistyped.ts', mistyped)
   const compilerOptions = { strict: true, module: 'nodenext', target: 'es2023', lib: ['es2023'], types: ['node'] }
   folder.write('tsconfig.json', JSON.stringify({ compilerOptions }))
-  await folder.muster('gen').ends(0)
-  await folder.node('node_modules/.bin/tsc').ends(0)
+  await folder.muster('gen').exits(0)
+  await folder.node('node_modules/.bin/tsc').exits(0)
 }
 
 async function commands(folder: Folder): Promise<void> {
   folder.write('spec/counter.mu', blocks('mu').join(''))
-  await folder.muster('check Counter').ends(0)
-  const [first, second, judge = ''] = commandsOf(blocks('text')[0])
-  const addresses = await elsewhere(3)
+  await folder.muster('check Counter').exits(0)
+  const [first, second, conformCommand = ''] = commandsOf(blocks('text')[0])
+  const addresses = await addressOption(3)
   const [server, client] = [folder.muster(`${first} ${addresses}`), folder.muster(`${second} ${addresses}`)]
   client.child.stdin?.end('Want\n')
-  assert.match(await client.ends(0), /^\{"kind":"Got","number":1\}$/m)
-  await server.ends(0)
-  assert.match(await folder.muster(judge).ends(0), /^accepted: \d+ events of 2 nodes/)
+  assert.match(await client.exits(0), /^\{"kind":"Got","number":1\}$/m)
+  await server.exits(0)
+  assert.match(await folder.muster(conformCommand).exits(0), /^accepted: \d+ events of 2 nodes/)
 }
 
 /** The server is killed repeatedly, and no number may be issued twice. */
 async function library(folder: Folder): Promise<void> {
   await compile(folder)
-  await folder.node('simulate.js').ends(0)
-  await folder.muster('run Counter --simulate --seed 1 --app codec.js --trace all.jsonl').ends(0)
-  await folder.muster('conform all.jsonl').ends(0)
+  await folder.node('simulate.js').exits(0)
+  await folder.muster('run Counter --simulate --seed 1 --app codec.js --trace all.jsonl').exits(0)
+  await folder.muster('conform all.jsonl').exits(0)
   const client = folder.node('node.js', '2')
-  await client.says('runs Wanting')
-  for (let life = 0; life < 3; life++) {
+  await client.prints('runs Wanting')
+  for (let incarnation = 0; incarnation < 3; incarnation++) {
     const server = folder.node('node.js', '1')
-    await server.says('runs Serving')
-    await client.says('\n')
+    await server.prints('runs Serving')
+    await client.prints('\n')
     server.child.kill('SIGKILL')
-    await server.ends(null)
+    await server.exits(null)
   }
   client.child.kill('SIGINT')
-  const numbers = (await client.ends(0)).match(/^\d+$/gm) ?? []
+  const numbers = (await client.exits(0)).match(/^\d+$/gm) ?? []
   assert(numbers.length >= 3 && new Set(numbers).size === numbers.length, `got ${numbers}`)
-  assert.match(await folder.muster('conform runs/1.jsonl runs/2.jsonl').ends(0), /4 process starts, 3 crashes/)
+  assert.match(await folder.muster('conform runs/1.jsonl runs/2.jsonl').exits(0), /4 process starts, 3 crashes/)
 }
 
 async function finding(folder: Folder): Promise<void> {
   await compile(folder, text => text.replace('durable', 'state'))
   const shown = blocks('text')[1] ?? ''
-  const said = await folder.muster(`${commandsOf(shown)[0]} --trace found.jsonl`).ends(1)
-  assert.equal(said, shown.slice(shown.indexOf('\n') + 1))
-  assert.match(await folder.muster('conform found.jsonl').ends(1), /unique/)
+  const output = await folder.muster(`${commandsOf(shown)[0]} --trace found.jsonl`).exits(1)
+  assert.equal(output, shown.slice(shown.indexOf('\n') + 1))
+  assert.match(await folder.muster('conform found.jsonl').exits(1), /unique/)
 }
 
 /** A hung peer closes no connection, but must still be detected. */
 async function silence(folder: Folder): Promise<void> {
   folder.write('spec/feed.mu', readFileSync(path.join(spec, 'feed.mu'), 'utf8'))
   folder.write('externs.js', 'export const externs = { shout: body => body.toUpperCase() }')
-  const run = `run Feed --app externs.js ${await elsewhere(2)} --node`
+  const run = `run Feed --app externs.js ${await addressOption(2)} --node`
   const [one, two] = [folder.muster(`${run} 1`), folder.muster(`${run} 2 --signal Put{"body":"a"}`)]
-  await one.says('{"kind":"Fed","body":"A"}')
+  await one.prints('{"kind":"Fed","body":"A"}')
   two.child.kill('SIGSTOP')
-  await one.says('{"kind":"Broke","peer":2}')
+  await one.prints('{"kind":"Broke","peer":2}')
   two.child.kill('SIGCONT')
-  await Promise.all([two.says('{"kind":"Broke","peer":1}'), one.says('connected to node 2')])
+  await Promise.all([two.prints('{"kind":"Broke","peer":1}'), one.prints('connected to node 2')])
 }
 
 const overQuorum = `use muster/evs: Evs
@@ -139,7 +139,7 @@ model Members {
 /** Runs two of three nodes, with a user's machine and message on top of the library's ring and quorum. */
 async function quorum(folder: Folder): Promise<void> {
   folder.write('spec/members.mu', overQuorum)
-  const addresses = await elsewhere(3)
+  const addresses = await addressOption(3)
   const nodes = [2, 3].map(id => folder.muster(`run Members --node ${id} ${addresses}`))
-  await Promise.all(nodes.map(node => node.says('{"kind":"Led","leader":2}')))
+  await Promise.all(nodes.map(node => node.prints('{"kind":"Led","leader":2}')))
 }

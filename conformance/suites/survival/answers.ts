@@ -2,7 +2,7 @@ import { checkCib } from '../../../src/advise/cib/check.ts'
 import { cibText } from '../../../src/advise/cib/report.ts'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { plain } from '../../../src/report/check-text.ts'
-import type { Played } from './outcome.ts'
+import type { Outcome } from './outcome.ts'
 
 /** By the number of a published case: all properties that it violates, and a pattern that the output must match. */
 const answers: Readonly<Record<string, readonly [string, RegExp]>> = {
@@ -36,7 +36,7 @@ const answers: Readonly<Record<string, readonly [string, RegExp]>> = {
 }
 
 /** Checks that a published configuration violates exactly the expected properties, and gets the expected advice. */
-export async function answered(file: string, text: string): Promise<Played> {
+export async function checkAnswer(file: string, text: string): Promise<Outcome> {
   const name = `${file}, answer`
   const answer = answers[file.slice(0, 2)]
   const { root, diagnostics } = readCib(text, file)

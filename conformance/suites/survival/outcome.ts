@@ -1,5 +1,5 @@
 /** The result of one scenario; `lines` are its differences. */
-export interface Played {
+export interface Outcome {
   readonly name: string
   readonly looks: number
   readonly lines: readonly string[]

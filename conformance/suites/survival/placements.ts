@@ -12,11 +12,11 @@ import { newTally } from '../../../src/advise/cib/search/reactor.ts'
 import type { Scope } from '../../../src/advise/cib/search/scope.ts'
 import type { Subject } from '../../../src/advise/cib/subject.ts'
 import { rec } from '../../../src/core/value.ts'
-import type { Played } from './outcome.ts'
-import { placesIn, Simulated, subjectOf } from './simulated.ts'
+import type { Outcome } from './outcome.ts'
+import { placementsIn, SimulatedCib, subjectOf } from './simulated.ts'
 
 /** Compares Muster's resource placement with crm_simulate's: with all nodes online, after faults, and after recovery from them. */
-export function besideSimulation(name: string, text: string): Played {
+export function comparePlacements(name: string, text: string): Outcome {
   const subject = subjectOf(text)
   const scope = scopeOf(subject.document, subject.input)
   const search = new Search(
@@ -27,7 +27,7 @@ export function besideSimulation(name: string, text: string): Played {
   if (search.start.finish.kind === 'Waits') return leftOut('its fence device fails, and none does in crm_simulate')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-survival-'))
   try {
-    const cluster = new Simulated(folder, text)
+    const cluster = new SimulatedCib(folder, text)
     try {
       cluster.change('--quorum', 'true', ...subject.input.nodes.flatMap(node => ['--node-up', node.name]))
     } catch (error) {
@@ -37,7 +37,7 @@ export function besideSimulation(name: string, text: string): Played {
     if (differences(search.start, whole, subject).length > 0)
       return leftOut('this Pacemaker places resources otherwise than the latest')
     const schedules = schedulesFrom(search.start, scope)
-    const lines = schedules.flatMap(events => compared(events, search, new Simulated(folder, whole), subject))
+    const lines = schedules.flatMap(events => compared(events, search, new SimulatedCib(folder, whole), subject))
     return { name, looks: 1 + schedules.flat().length, lines }
   } finally {
     rmSync(folder, { recursive: true })
@@ -65,7 +65,7 @@ function schedulesFrom({ at, survey }: Scene, { failing, devices, start }: Scope
   ]
 }
 
-function compared(events: readonly Event[], search: Search, cluster: Simulated, subject: Subject): readonly string[] {
+function compared(events: readonly Event[], search: Search, cluster: SimulatedCib, subject: Subject): readonly string[] {
   return events.flatMap((event, i) => {
     const scene = search.replay(events.slice(0, i + 1))
     const node = 'host' in event ? subject.node(event.host) : ''
@@ -83,7 +83,7 @@ function compared(events: readonly Event[], search: Search, cluster: Simulated, 
 }
 
 function differences({ survey }: Scene, simulated: string, subject: Subject): readonly string[] {
-  const theirs = placesIn(simulated)
+  const theirs = placementsIn(simulated)
   return Object.entries(placementsByResource(survey, subject)).flatMap(([name, where]) => {
     const [ours, other] = [JSON.stringify(where), JSON.stringify(theirs[name])]
     return ours === other ? [] : [`${name} ${ours}, with crm_simulate ${other}`]

@@ -12,7 +12,7 @@ import {
   order,
   type Parts,
 } from '../../../src/advise/cib/testing/checked.ts'
-import type { Played } from './outcome.ts'
+import type { Outcome } from './outcome.ts'
 import { subjectOf } from './simulated.ts'
 
 const nodes = ['a', 'b', 'c', 'd']
@@ -53,8 +53,8 @@ const cluster: fc.Arbitrary<Parts> = fc.record({
  * Searches random clusters with and without reductions. Both must find the same violations after the same number of faults. Moves and
  * restarts of healthy resources are not compared, since they depend on tie-breaking, which the reductions do not preserve.
  */
-export async function reductions(count: number, faults: number): Promise<readonly Played[]> {
-  const all: Played[] = []
+export async function reductions(count: number, faults: number): Promise<readonly Outcome[]> {
+  const all: Outcome[] = []
   for (const [i, parts] of fc.sample(cluster, { seed: faults, numRuns: count }).entries()) {
     const text = cibOf({ ...parts, nodes, resources: clone('disk') + dummy('db') + dummy('web') + dummy('mail') })
     all.push(await compared(`random cluster ${i}, ${faults} faults`, text, faults))
@@ -104,8 +104,8 @@ const clusterOnClone: fc.Arbitrary<Parts> = fc
   })
 
 /** Like `reductions`, for the copying of clones and the skipping of equal parts. The overall verdicts must be equal too. */
-export async function reductionsOnClone(count: number, faults: number): Promise<readonly Played[]> {
-  const all: Played[] = []
+export async function reductionsOnClone(count: number, faults: number): Promise<readonly Outcome[]> {
+  const all: Outcome[] = []
   for (const [i, parts] of fc.sample(clusterOnClone, { seed: faults, numRuns: count }).entries()) {
     const played = await compared(`random cluster on a clone ${i}, ${faults} faults`, cibOf(parts), faults)
     const verdict = async (reduced: boolean) => (await checked({ ...parts, faults, reduced })).verdict
@@ -116,7 +116,7 @@ export async function reductionsOnClone(count: number, faults: number): Promise<
   return all
 }
 
-async function compared(name: string, text: string, faults: number): Promise<Played> {
+async function compared(name: string, text: string, faults: number): Promise<Outcome> {
   const [exact, reduced] = [await violations(text, faults, false), await violations(text, faults, true)]
   const lines = [
     ...exact.filter(one => !reduced.includes(one)).map(one => `only without reductions: ${one}`),

@@ -11,7 +11,7 @@ import { documentOf } from '../../../src/policy/document.ts'
 const rounds = 3
 
 /** A CIB file on which crm_simulate executes Pacemaker's transitions. */
-export class Simulated {
+export class SimulatedCib {
   readonly #file: string
 
   constructor(folder: string, text: string) {
@@ -24,13 +24,13 @@ export class Simulated {
   }
 
   /** Throws where crm_simulate refuses the CIB. */
-  change(...happens: readonly string[]): this {
+  change(...events: readonly string[]): this {
     for (let round = 0; round < rounds; round++) {
       const next = `${this.#file}.next`
-      const more = round === 0 ? happens : []
-      const told = execFileSync('crm_simulate', ['-S', '-x', this.#file, '-O', next, ...more], { stdio: 'pipe' })
+      const more = round === 0 ? events : []
+      const output = execFileSync('crm_simulate', ['-S', '-x', this.#file, '-O', next, ...more], { stdio: 'pipe' })
       writeFileSync(this.#file, readFileSync(next))
-      if (!/Resource action:.* (start|stop|promote|demote) |Fencing/.test(told.toString())) break
+      if (!/Resource action:.* (start|stop|promote|demote) |Fencing/.test(output.toString())) break
     }
     return this
   }
@@ -64,7 +64,7 @@ export class Simulated {
 }
 
 /** Returns where each resource runs according to the CIB's status. */
-export function placesIn(text: string): Placements {
+export function placementsIn(text: string): Placements {
   const subject = subjectOf(text)
   return placementsByResource(planOf(subject.input.cib).survey, subject)
 }

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
-import { answered } from './answers.ts'
-import { besideSimulation } from './placements.ts'
+import { checkAnswer } from './answers.ts'
+import { comparePlacements } from './placements.ts'
 import { reductions, reductionsOnClone } from './reductions.ts'
 
 const suite = 'survival'
@@ -25,7 +25,7 @@ export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
     .filter(one => one.endsWith('.xml'))
     .sort()) {
     const text = readFileSync(path.join(folder, name), 'utf8')
-    all.push(await answered(name, text), ...(simulates ? [besideSimulation(name, text)] : []))
+    all.push(await checkAnswer(name, text), ...(simulates ? [comparePlacements(name, text)] : []))
   }
   const played = all.filter(one => one.leftOut === undefined)
   return {

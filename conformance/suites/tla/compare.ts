@@ -4,7 +4,7 @@ import { type TlaModule, tlcConfig } from '../../../src/emit/tla/tla.ts'
 import type { Report } from '../../../src/explore/results/report.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { exploreModel } from '../../../src/search/explore-models.ts'
-import { patience, type TlcRun, tlc } from './tlc.ts'
+import { timeoutSeconds, type TlcRun, tlc } from './tlc.ts'
 
 /** The result of checking one model with Muster and TLC; `lines` are the differences. */
 export interface Comparison {
@@ -14,7 +14,7 @@ export interface Comparison {
   readonly looks: number
   readonly lines: readonly string[]
   /** The properties that TLC did not check, each with the reason. */
-  readonly unasked: readonly string[]
+  readonly unchecked: readonly string[]
 }
 
 /** Looks up a linked machine by name. */
@@ -43,18 +43,18 @@ export async function compareModel(
   const extern = /extern fn \S+ has no body/.exec(theirs.error ?? '')
   if (extern) return { leftOut: `not in TLA+: ${extern[0]}` }
   const counted = theirs.violated ? run([], true) : theirs
-  if (theirs.late || counted.late) return { leftOut: `TLC did not end within ${patience} s` }
+  if (theirs.late || counted.late) return { leftOut: `TLC did not end within ${timeoutSeconds} s` }
   // A monitor's failed assertion or a runtime error in the spec always ends Muster's search, leaving no full graph to compare.
   const complete = whole.findings.length === 0
   const asked = complete ? [...module.never].map(([name, never]) => ({ name, run: run([never], true) })) : []
   const seen = asked.filter(one => !one.run.late)
   const late = asked
     .filter(one => one.run.late)
-    .map(one => `sometimes ${one.name}: TLC did not end within ${patience} s`)
+    .map(one => `sometimes ${one.name}: TLC did not end within ${timeoutSeconds} s`)
   return {
     ...{ model: model.name, distinct: whole.distinct, theirs: counted.distinct },
     looks: 1 + (complete ? 2 : 0) + seen.length,
-    unasked: [...module.leftOut, ...late],
+    unchecked: [...module.leftOut, ...late],
     lines: [
       ...verdicts(ours, theirs, module),
       ...(complete ? counts(whole, counted) : []),

@@ -9,7 +9,7 @@ import type { TMachine, TProgram } from '../../../src/lang/typed.ts'
 import { tlc } from './tlc.ts'
 
 /** The result of checking random steps of one machine with TLC. */
-export interface StepsJudged {
+export interface StepsResult {
   readonly kept: number
   /** The `ASSUME` of the first step whose result differs in TLC, or any other error of TLC. */
   readonly error?: string
@@ -18,7 +18,7 @@ export interface StepsJudged {
 }
 
 /** The spec that uses the whole language, without the features that TLA+ lacks: floats, and the ordering of strings. */
-export const sayable = [
+export const translatable = [
   ['half: float32', 'half: int'],
   ['floats(a: float32): float32 = (a + 0.5) * 2.0 - a / 3.0', 'floats(a: int): int = (a + 5) * 2 - a div 3'],
   ['score: float32 = 0.25', 'score: int = 25'],
@@ -26,7 +26,7 @@ export const sayable = [
 ].reduce((text, [from, to]) => text.replace(from as string, to as string), torture)
 
 /** Takes random steps with the interpreter, and has TLC take them too. */
-export function judgeSteps(machine: TMachine, program: TProgram, seed: number, walks: number): StepsJudged {
+export function checkSteps(machine: TMachine, program: TProgram, seed: number, walks: number): StepsResult {
   const one = interpretMachine(machine, program)
   const cases = fc.sample(walk(one), { seed, numRuns: walks }).flatMap(picked => stepsOf(one, picked))
   const name = `Steps_${machine.name}`
@@ -72,8 +72,8 @@ function walk(machine: AnyMachine): fc.Arbitrary<Walk> {
   })
   return all.map(one => ({
     ...one,
-    ...(tamed({ given: one.given, state: one.state }) as object),
-    inputs: tamedInputs(one.inputs),
+    ...(sanitised({ given: one.given, state: one.state }) as object),
+    inputs: sanitisedInputs(one.inputs),
   }))
 }
 
@@ -98,23 +98,23 @@ function stepsOf(machine: AnyMachine, { self, given, state, inputs }: Walk): Ste
   return found
 }
 
-function tamedInputs(inputs: readonly Input[]): Input[] {
-  return inputs.map(input => tamed(input) as Input)
+function sanitisedInputs(inputs: readonly Input[]): Input[] {
+  return inputs.map(input => sanitised(input) as Input)
 }
 
 /** Replaces large numbers, which TLC cannot represent, and strings that are not printable ASCII. */
-function tamed(value: unknown): unknown {
+function sanitised(value: unknown): unknown {
   if (typeof value === 'number') return Math.abs(value) > 10_000 ? Math.abs(value) % 7 : value
   if (typeof value === 'string') return /[^\x20-\x7e]/.test(value) ? 'z' : value
-  if (value instanceof List) return new List([...value].map(tamed))
-  if (value instanceof SortedSet) return setOf([...value].map(tamed))
-  if (value instanceof SortedMap) return mapOf([...value].map(([k, v]) => [tamed(k), tamed(v)] as const))
-  if (value instanceof Rec) return rec(tamedFields(value))
-  return value !== null && typeof value === 'object' ? tamedFields(value) : value
+  if (value instanceof List) return new List([...value].map(sanitised))
+  if (value instanceof SortedSet) return setOf([...value].map(sanitised))
+  if (value instanceof SortedMap) return mapOf([...value].map(([k, v]) => [sanitised(k), sanitised(v)] as const))
+  if (value instanceof Rec) return rec(sanitisedFields(value))
+  return value !== null && typeof value === 'object' ? sanitisedFields(value) : value
 }
 
-function tamedFields(of: object): object {
-  return Object.fromEntries(Object.entries(of).map(([name, value]) => [name, tamed(value)]))
+function sanitisedFields(of: object): object {
+  return Object.fromEntries(Object.entries(of).map(([name, value]) => [name, sanitised(value)]))
 }
 
 /** Excludes steps whose resulting state has numbers near the limit of TLC's integers. */

@@ -2,7 +2,7 @@ import type { TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, loadSpecs, machinesOf, modelsOf } from '../../../src/specs/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { compareModel } from './compare.ts'
-import { judgeSteps, sayable } from './steps.ts'
+import { checkSteps, translatable } from './steps.ts'
 import { missingForTlc } from './tlc.ts'
 import { variants } from './variants.ts'
 
@@ -24,7 +24,7 @@ export async function tla(): Promise<SuiteResult> {
   const suite = 'tla'
   const missing = missingForTlc()
   if (missing) return skipped(suite, missing)
-  const torture = { module: 'torture', file: 'src/emit/testing/torture.ts', text: sayable }
+  const torture = { module: 'torture', file: 'src/emit/testing/torture.ts', text: translatable }
   const { program, diagnostics } = await loadSpecs(undefined, [variants, torture])
   if (!program) {
     const lines = diagnostics.filter(one => one.severity === 'error').map(one => one.message)
@@ -51,8 +51,8 @@ async function compareModels(program: TProgram, failures: Failure[], leftOut: Le
     const began = Date.now()
     const result = await compareModel(model, program, machineOf, most)
     if (process.env.MUSTER_VERBOSE) {
-      const said = 'leftOut' in result ? result.leftOut : `${result.distinct} states ${result.lines.join('; ')}`
-      process.stderr.write(`${name}: ${said} (${Math.round((Date.now() - began) / 1000)} s)\n`)
+      const summary = 'leftOut' in result ? result.leftOut : `${result.distinct} states ${result.lines.join('; ')}`
+      process.stderr.write(`${name}: ${summary} (${Math.round((Date.now() - began) / 1000)} s)\n`)
     }
     if ('leftOut' in result) {
       leftOut.push({ name, reason: result.leftOut })
@@ -61,7 +61,7 @@ async function compareModels(program: TProgram, failures: Failure[], leftOut: Le
     played++
     looks += result.looks
     if (result.lines.length > 0) failures.push({ name, lines: result.lines })
-    for (const reason of result.unasked) leftOut.push({ name, reason })
+    for (const reason of result.unchecked) leftOut.push({ name, reason })
   }
   return { played, looks }
 }
@@ -69,7 +69,7 @@ async function compareModels(program: TProgram, failures: Failure[], leftOut: Le
 function compareMachines(program: TProgram, failures: Failure[], leftOut: LeftOut[]): Played {
   let [played, looks] = [0, 0]
   for (const [name, machine] of machinesOf(program)) {
-    const { kept, error, refused } = judgeSteps(machine, program, walks.seed, walks.count)
+    const { kept, error, refused } = checkSteps(machine, program, walks.seed, walks.count)
     if (refused !== undefined) {
       leftOut.push({ name: `steps of ${name}`, reason: `not in TLA+: ${refused}` })
       continue

@@ -18,7 +18,7 @@ export interface TlcRun {
 }
 
 /** How long TLC may take for one run, in seconds. */
-export const patience = Number(process.env.MUSTER_TLC_SECONDS ?? 120)
+export const timeoutSeconds = Number(process.env.MUSTER_TLC_SECONDS ?? 120)
 
 /** Why TLC cannot be run; `undefined` when it can. */
 export function missingForTlc(): string | undefined {
@@ -37,7 +37,7 @@ export function tlc(name: string, module: string, config: string): TlcRun {
   const java = ['-XX:+UseSerialGC', '-Xss64m', '-cp', process.env.TLA2TOOLS ?? '', 'tlc2.TLC']
   const options = ['-workers', '1', '-noGenerateSpecTE', '-metadir', path.join(folder, 'states')]
   const { stdout, stderr, error } = spawnSync('java', [...java, ...options, `${name}.tla`], {
-    ...{ cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 28, timeout: 1000 * patience },
+    ...{ cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 28, timeout: 1000 * timeoutSeconds },
   })
   rmSync(folder, { recursive: true })
   const late = (error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT'

@@ -25,9 +25,9 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const untold = ['time', 'changed', 'model', 'stack', 'module', 'version', 'incarnation', 'waitForAll', 'expectedVotes']
+const uncheckedFields = ['time', 'changed', 'model', 'stack', 'module', 'version', 'incarnation', 'waitForAll', 'expectedVotes']
 let count = 0
-function judge(lines: readonly string[]) {
+function check(lines: readonly string[]) {
   const file = path.join(folder, `judge-${count++}.jsonl`)
   writeFileSync(file, lines.join('\n'))
   return conform([file], laws)
@@ -35,13 +35,13 @@ function judge(lines: readonly string[]) {
 
 describe('the recordings', () => {
   it.each(recordings.map(one => [one.name, one] as const))('%s gets the verdict in its name', (_, recording) => {
-    expect(judge(linesOf(recording, machineOf)).judgement).toBe(recording.judgement)
+    expect(check(linesOf(recording, machineOf)).judgement).toBe(recording.judgement)
   })
 
   it('that are rejected are reported with event, values and the line of the spec', () => {
     const forged = recordings.find(one => one.name === 'quorum-of-one-vote-too-few') as Recording
     // biome-ignore lint/suspicious/noControlCharactersInRegex: colours, when the tests run on a terminal
-    const text = report(judge(linesOf(forged, machineOf))).replace(/\u001b\[\d+m/g, '')
+    const text = report(check(linesOf(forged, machineOf))).replace(/\u001b\[\d+m/g, '')
     expect(text).toMatch(/^rejected at .*\.jsonl:\d+:\d+, event \d+ of node \d, \d+ ms: Mcast from \d\n/)
     expect(text).toContain('\n  expected: 2\n  found:    1\n')
     expect(text).toMatch(/\n {2}assignment spec\/votequorum\.mu:\d+:\d+: quorum := kept\(majority\(/)
@@ -51,11 +51,11 @@ describe('the recordings', () => {
   })
 
   it('are the same bytes each time, and the only traces in their folder', () => {
-    const place = path.join(folder, 'traces')
-    const names = record(place, machineOf)
-    writeFileSync(path.join(place, 'old.accepted.jsonl'), '')
-    expect(record(place, machineOf)).toEqual(names)
-    expect(readdirSync(place).sort()).toEqual([...names].sort())
+    const target = path.join(folder, 'traces')
+    const names = record(target, machineOf)
+    writeFileSync(path.join(target, 'old.accepted.jsonl'), '')
+    expect(record(target, machineOf)).toEqual(names)
+    expect(readdirSync(target).sort()).toEqual([...names].sort())
     const [first] = recordings as readonly [Recording, ...Recording[]]
     expect(linesOf(first, machineOf)).toEqual(linesOf(first, machineOf))
   })
@@ -72,7 +72,7 @@ describe('the recordings', () => {
           { at: at + 2500, kind: 'heal' as const },
           ...stops(at + 4000, 1, 2, 3),
         ]
-        const judgement = judge(rehearse(machineOf, { nodes: 3, seed, links: roughLinks, acts }).map(one => one.line))
+        const judgement = check(rehearse(machineOf, { nodes: 3, seed, links: roughLinks, acts }).map(one => one.line))
         expect(judgement).toMatchObject({ judgement: 'accepted', lives: 4 })
       }),
       { numRuns: usually(2) },
@@ -82,24 +82,24 @@ describe('the recordings', () => {
   it('with any one value changed are never accepted, and never crash the checker', () => {
     const lines = linesOf(recordings[0] as Recording, machineOf)
     fc.assert(
-      fc.property(fc.nat(), fc.array(fc.nat(20), { minLength: 1, maxLength: 8 }), fc.jsonValue(), (nth, way, json) => {
+      fc.property(fc.nat(), fc.array(fc.nat(20), { minLength: 1, maxLength: 8 }), fc.jsonValue(), (nth, route, json) => {
         const at = nth % lines.length
         const event = JSON.parse(lines[at] as string) as Forged
         const names: string[] = []
-        const broken = replaceAt(event, way, json, names)
+        const broken = replaceAt(event, route, json, names)
         // These fields affect nothing else, or have equivalent values (an option that is off, or absent). A change to any other field
         // must be detected.
-        fc.pre(!untold.some(name => names.includes(name)))
+        fc.pre(!uncheckedFields.some(name => names.includes(name)))
         fc.pre(JSON.stringify(broken) !== JSON.stringify(event))
-        const judgement = judge(lines.with(at, JSON.stringify(broken)))
+        const judgement = check(lines.with(at, JSON.stringify(broken)))
         expect([names, json, judgement.judgement]).not.toEqual([names, json, 'accepted'])
       }),
       { numRuns: usually(60) },
     )
   })
 
-  function replaceAt(json: unknown, way: readonly number[], by: unknown, names: string[]): unknown {
-    const [step, ...rest] = way
+  function replaceAt(json: unknown, route: readonly number[], by: unknown, names: string[]): unknown {
+    const [step, ...rest] = route
     if (step === undefined || typeof json !== 'object' || json === null) return by
     const keys = Object.keys(json)
     if (keys.length === 0) return by

@@ -5,13 +5,13 @@ import { rec } from '../../../src/core/value.ts'
 import type { Event } from '../../../src/trace/format.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
 import { resources, satellites, tickets } from './setups.ts'
-import { boots, type Rehearsal, rehearse, stops } from './rehearse.ts'
+import { boots, type RunPlan, rehearse, stops } from './rehearse.ts'
 
 /** A trace that is stored in traces/, and how it is generated. */
 export interface Recording {
   readonly name: string
   readonly judgement: Judgement['judgement']
-  readonly rehearsal: Rehearsal
+  readonly plan: RunPlan
   /** Tampers with an event and returns whether it did. It is called for each event until it returns true. */
   readonly forge?: (event: Forged) => boolean
   /** Rewrites the header line. */
@@ -31,12 +31,12 @@ export const recordings: readonly Recording[] = [
   {
     name: 'boot',
     judgement: 'accepted',
-    rehearsal: { ...three, acts: [...boots(0, 1, 2, 3), ...stops(900, 1, 2, 3)] },
+    plan: { ...three, acts: [...boots(0, 1, 2, 3), ...stops(900, 1, 2, 3)] },
   },
   {
     name: 'crash-and-return',
     judgement: 'accepted',
-    rehearsal: {
+    plan: {
       ...three,
       acts: [...boots(0, 1, 2, 3), { at: 800, kind: 'crash', node: 3 }, ...boots(2200, 3), ...stops(2900, 1, 2, 3)],
     },
@@ -44,7 +44,7 @@ export const recordings: readonly Recording[] = [
   {
     name: 'crash-within-a-step',
     judgement: 'accepted',
-    rehearsal: {
+    plan: {
       ...three,
       acts: [
         ...boots(0, 1, 2, 3),
@@ -57,7 +57,7 @@ export const recordings: readonly Recording[] = [
   {
     name: 'split-and-heal',
     judgement: 'accepted',
-    rehearsal: {
+    plan: {
       ...three,
       acts: [
         ...boots(0, 1, 2, 3),
@@ -71,7 +71,7 @@ export const recordings: readonly Recording[] = [
     // Both halves of a pair are quorate after a split: votequorum(5), "two_node". Only fencing makes that safe.
     name: 'pair-split',
     judgement: 'rejected',
-    rehearsal: {
+    plan: {
       nodes: 2,
       seed: 1,
       options: { twoNode: true },
@@ -82,8 +82,8 @@ export const recordings: readonly Recording[] = [
     // The node that runs the resource crashes and is fenced, and another node starts the resource.
     name: 'resource-moves',
     judgement: 'accepted',
-    rehearsal: {
-      ...{ ...three, cast: () => resources() },
+    plan: {
+      ...{ ...three, setup: () => resources() },
       acts: [...boots(0, 1, 2, 3), { at: 1200, kind: 'crash', node: 2 }, ...stops(3000, 1, 3)],
     },
   },
@@ -91,16 +91,16 @@ export const recordings: readonly Recording[] = [
     // Without fencing, an isolated node still runs the resource when another node starts it.
     name: 'resource-runs-twice',
     judgement: 'rejected',
-    rehearsal: {
-      ...{ ...three, cast: () => resources(false) },
+    plan: {
+      ...{ ...three, setup: () => resources(false) },
       acts: [...boots(0, 1, 2, 3), { at: 1200, kind: 'split', groups: [[2], [1, 3]] }, ...stops(2600, 1, 2, 3)],
     },
   },
   {
     name: 'ticket-changes-sites',
     judgement: 'accepted',
-    rehearsal: {
-      ...{ ...three, cast: () => tickets },
+    plan: {
+      ...{ ...three, setup: () => tickets },
       acts: [
         ...boots(0, 1, 2, 3),
         { at: 100, kind: 'tell', node: 1, signal: rec({ kind: 'GrantTicket', immediate: true }) },
@@ -114,8 +114,8 @@ export const recordings: readonly Recording[] = [
     // The parent of the satellite, node 3, crashes, and the other parent adopts it.
     name: 'satellite-adopted',
     judgement: 'accepted',
-    rehearsal: {
-      ...{ ...three, cast: () => satellites, options: { twoNode: true } },
+    plan: {
+      ...{ ...three, setup: () => satellites, options: { twoNode: true } },
       acts: [
         ...boots(0, 3, 1, 2),
         { at: 900, kind: 'crash', node: 1 },
@@ -127,7 +127,7 @@ export const recordings: readonly Recording[] = [
   {
     name: 'token-nobody-sent',
     judgement: 'rejected',
-    rehearsal: { ...three, acts: [...boots(0, 1, 2, 3), ...stops(500, 1, 2, 3)] },
+    plan: { ...three, acts: [...boots(0, 1, 2, 3), ...stops(500, 1, 2, 3)] },
     forge: ({ input }) => {
       if (input.kind !== 'message' || input.message.kind !== 'Token' || input.message.hop < 5) return false
       input.message.hop += 1
@@ -137,7 +137,7 @@ export const recordings: readonly Recording[] = [
   {
     name: 'quorum-of-one-vote-too-few',
     judgement: 'rejected',
-    rehearsal: { ...three, acts: [...boots(0, 1, 2, 3), ...stops(900, 1, 2, 3)] },
+    plan: { ...three, acts: [...boots(0, 1, 2, 3), ...stops(900, 1, 2, 3)] },
     forge: event => {
       if (!event.changed?.['Votequorum.quorate']) return false
       event.changed['Votequorum.quorum'] = 1
@@ -148,15 +148,15 @@ export const recordings: readonly Recording[] = [
   {
     name: 'another-spec',
     judgement: 'undetermined',
-    rehearsal: { ...three, acts: [...boots(0, 1), ...stops(300, 1)] },
+    plan: { ...three, acts: [...boots(0, 1), ...stops(300, 1)] },
     header: line => line.replace(/"hash":"[0-9a-f]+"/, `"hash":"${'0'.repeat(64)}"`),
   },
 ]
 
 /** The lines of one recording: the nodes' traces in one file. */
-export function linesOf({ rehearsal, forge, header }: Recording, machineOf: Machines): string[] {
+export function linesOf({ plan, forge, header }: Recording, machineOf: Machines): string[] {
   let forged = false
-  return rehearse(machineOf, rehearsal).map(({ line }) => {
+  return rehearse(machineOf, plan).map(({ line }) => {
     if (line.startsWith('{"muster"')) return header ? header(line) : line
     if (!forge || forged) return line
     const event = JSON.parse(line) as Forged

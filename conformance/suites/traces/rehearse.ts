@@ -3,23 +3,23 @@ import { List, mapOf, rec, setOf, type Value } from '../../../src/core/value.ts'
 import { configureNode, type MachineConfig } from '../../../src/runtime/control/configure.ts'
 import { createSim, type Sim } from '../../../src/simulate/sim.ts'
 import { calmLinks, type Links } from '../../../src/simulate/sim-net.ts'
-import { type Cast, ring } from './setups.ts'
+import { type Setup, ring } from './setups.ts'
 
 /** The plan of a run on simulated clocks, disks and networks. Equal plans produce equal traces. */
-export interface Rehearsal {
+export interface RunPlan {
   /** By default the nodes form a plain ring. */
-  readonly cast?: () => Cast
+  readonly setup?: () => Setup
   readonly nodes: number
   readonly seed: number
   /** By default each message takes a millisecond and none is lost. */
   readonly links?: Links
   /** Votequorum's options, in addition to one vote for each node. */
   readonly options?: MachineConfig
-  readonly acts: readonly Act[]
+  readonly acts: readonly Action[]
 }
 
 /** An action, with its time in milliseconds. */
-export type Act = { readonly at: number } & (
+export type Action = { readonly at: number } & (
   | { readonly kind: 'start' | 'crash' | 'crashWithin' | 'stop'; readonly node: NodeId }
   | { readonly kind: 'split'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly kind: 'heal' }
@@ -29,22 +29,22 @@ export type Act = { readonly at: number } & (
 /** Runs the plan, and returns the trace lines of all nodes in the order in which they were written. */
 export function rehearse(
   machineOf: (name: string) => AnyMachine,
-  { cast = () => ring, nodes, seed, links = calmLinks, options = {}, acts }: Rehearsal,
+  { setup = () => ring, nodes, seed, links = calmLinks, options = {}, acts }: RunPlan,
 ): { readonly node: NodeId; readonly line: string }[] {
   const ids = Array.from({ length: nodes }, (_, i) => i + 1)
-  const played = cast()
-  const inRing = ids.slice(0, played.ring)
+  const chosen = setup()
+  const inRing = ids.slice(0, chosen.ring)
   const configs = {
     // Holding the token early and timing it out soon keeps recordings short.
     Evs: { peers: setOf(inRing), token: 400, tokenRetransmit: 95, hold: 75, consensus: 480, seqnoUnchanged: 3 },
     Totempg: { wire: false },
     Votequorum: { speaking: 'Synchronised', votes: mapOf(inRing.map(id => [id, 1] as const)), ...options },
-    ...played.configs(ids),
+    ...chosen.configs(ids),
   }
   const lines: { node: NodeId; line: string }[] = []
   const sim: Sim = createSim({
     nodes: ids.map(id => {
-      const { name, machines } = played.stackOf(id)
+      const { name, machines } = chosen.stackOf(id)
       const made = configureNode({ name, machines: machines.map(machineOf) }, id, configs)
       if ('refused' in made) throw new Error(made.refused.join('; '))
       return made.node
@@ -52,26 +52,26 @@ export function rehearse(
     seed,
     world: { kind: 'links', links },
     record: (node, line) => lines.push({ node, line }),
-    observe: (node, step) => played.answers?.(sim, node, step),
+    observe: (node, step) => chosen.respond?.(sim, node, step),
   })
-  for (const act of [...acts].sort((a, b) => a.at - b.at)) {
-    sim.run(act.at - sim.clock.now())
-    switch (act.kind) {
+  for (const action of [...acts].sort((a, b) => a.at - b.at)) {
+    sim.run(action.at - sim.clock.now())
+    switch (action.kind) {
       case 'start':
-        sim.start(act.node)
+        sim.start(action.node)
         break
       case 'crash':
       case 'crashWithin':
-        sim.crash(act.node, act.kind === 'crash' ? 'now' : 'within its next step')
+        sim.crash(action.node, action.kind === 'crash' ? 'now' : 'within its next step')
         break
       case 'stop':
-        sim.stop(act.node)
+        sim.stop(action.node)
         break
       case 'tell':
-        sim.hear(act.node, act.signal)
+        sim.hear(action.node, action.signal)
         break
       case 'split':
-        sim.reach.split(act.groups)
+        sim.reach.split(action.groups)
         sim.reconnected()
         break
       case 'heal':
@@ -85,11 +85,11 @@ export function rehearse(
 }
 
 /** Starts the nodes 3 ms apart. */
-export function boots(at: number, ...nodes: readonly NodeId[]): Act[] {
+export function boots(at: number, ...nodes: readonly NodeId[]): Action[] {
   return nodes.map((node, i) => ({ at: at + 3 * i, kind: 'start', node }))
 }
 
-export function stops(at: number, ...nodes: readonly NodeId[]): Act[] {
+export function stops(at: number, ...nodes: readonly NodeId[]): Action[] {
   return nodes.map(node => ({ at, kind: 'stop', node }))
 }
 

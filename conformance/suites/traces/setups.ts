@@ -10,17 +10,17 @@ import type { Sim } from '../../../src/simulate/sim.ts'
 import { controllerMachines, corosyncMachines, parentMachines, satelliteMachines } from '../../../src/specs/stacks.ts'
 
 /** The stacks of the nodes in a simulated run, and their environment. */
-export interface Cast {
+export interface Setup {
   readonly stackOf: (node: NodeId) => { readonly name: string; readonly machines: readonly string[] }
   /** The configuration of each machine, in addition to those of the ring. */
   readonly configs: (nodes: readonly NodeId[]) => Readonly<Record<string, MachineConfig>>
   /** Simulates the environment's response to a node's step. */
-  readonly answers?: (sim: Sim, node: NodeId, step: NodeStep) => void
+  readonly respond?: (sim: Sim, node: NodeId, step: NodeStep) => void
   /** The number of nodes that form the ring; by default, all. */
   readonly ring?: number
 }
 
-export const ring: Cast = {
+export const ring: Setup = {
   stackOf: () => ({ name: 'Corosync', machines: corosyncMachines }),
   configs: () => ({}),
 }
@@ -32,7 +32,7 @@ const cib = (fencing: boolean) => `<cib><configuration><crm_config><cluster_prop
 </resources><constraints/></configuration></cib>`
 
 /** Nodes that run a resource, with agents that take 30 ms, or 300 to stop, and devices that always work. */
-export function resources(fencing = true): Cast {
+export function resources(fencing = true): Setup {
   const running = new Map<NodeId, Set<string>>()
   return {
     stackOf: () => ({ name: 'CorosyncController', machines: controllerMachines }),
@@ -42,13 +42,13 @@ export function resources(fencing = true): Cast {
       if (!cluster) throw new Error(diagnostics[0]?.message)
       return { Controller: { initial: cluster } }
     },
-    answers: (sim, node, step) => {
+    respond: (sim, node, step) => {
       for (const signal of signalsOf(step)) {
         if (signal.kind === 'Run') {
           const { job } = signal as unknown as Run
           sim.clock.at(sim.clock.now() + (job.task === 'stop' ? 300 : 30), () => {
             if (!sim.up(node)) return void running.delete(node)
-            const code = act(running, node, job)
+            const code = runAgent(running, node, job)
             sim.hear(node, rec({ kind: 'Ended', job, ending: rec({ status: 0, code, at: 0, reason: '' }) }))
           })
         }
@@ -79,7 +79,7 @@ export function resources(fencing = true): Cast {
   }
 }
 
-function act(running: Map<NodeId, Set<string>>, node: NodeId, { name, task }: Job): number {
+function runAgent(running: Map<NodeId, Set<string>>, node: NodeId, { name, task }: Job): number {
   const mine = running.get(node) ?? new Set()
   running.set(node, mine)
   if (task === 'start') mine.add(name)
@@ -92,7 +92,7 @@ function signalsOf({ parts }: NodeStep): readonly Named[] {
 }
 
 /** Two sites and an arbitrator. */
-export const tickets: Cast = {
+export const tickets: Setup = {
   stackOf: () => ({ name: 'Tickets', machines: ['Ticket'] }),
   configs: () => ({
     Ticket: {
@@ -103,7 +103,7 @@ export const tickets: Cast = {
 }
 
 /** Two parents, and a satellite as node 3. Connections are FIFO, and the scenario must signal the loss of one. */
-export const satellites: Cast = {
+export const satellites: Setup = {
   stackOf: node =>
     node > 2
       ? { name: 'CorosyncSatellite', machines: satelliteMachines }

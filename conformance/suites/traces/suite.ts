@@ -22,8 +22,8 @@ export async function traces(): Promise<SuiteResult> {
     : []
   if (files.length === 0) return skipped(suite, `no trace in ${folder}`)
   const judgements: [string, Judgement][] = []
-  for (const name of files) judgements.push([name, await judge(path.join(folder, name))])
-  const judged = judgements.map(([name, judgement]) => {
+  for (const name of files) judgements.push([name, await check(path.join(folder, name))])
+  const results = judgements.map(([name, judgement]) => {
     const expected = /\.(accepted|rejected|undetermined)\.jsonl/.exec(name)?.[1]
     const why =
       judgement.judgement === 'rejected'
@@ -40,16 +40,16 @@ export async function traces(): Promise<SuiteResult> {
   })
   return {
     suite,
-    matched: judged.filter(one => one.matches).length,
-    played: judged.length,
-    looks: judged.reduce((sum, one) => sum + one.events, 0),
-    failures: judged.filter(one => !one.matches),
+    matched: results.filter(one => one.matches).length,
+    chosen: results.length,
+    looks: results.reduce((sum, one) => sum + one.events, 0),
+    failures: results.filter(one => !one.matches),
     leftOut: [],
   }
 }
 
 /** Checks one trace. Gzipped traces come from earlier releases, and are never regenerated. */
-async function judge(file: string): Promise<Judgement> {
+async function check(file: string): Promise<Judgement> {
   if (!file.endsWith('.gz')) return conform([file], await lawsOf(await shipped()))
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-earlier-'))
   const plain = path.join(folder, path.basename(file, '.gz'))

@@ -18,7 +18,7 @@ export interface Page {
   readonly close: () => Promise<void>
 }
 
-export type Same = (what: string, found: unknown, wanted: unknown) => void
+export type Check = (what: string, found: unknown, wanted: unknown) => void
 
 const quiet = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking']
 const quieter = ['--disable-component-update', '--disable-sync']

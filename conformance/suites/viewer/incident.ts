@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
-import type { Page, Same } from './browser.ts'
+import type { Page, Check } from './browser.ts'
 
 const markup = '<b id="hostile">x</b><script>window.hostile=1</script>'
 
@@ -23,16 +23,16 @@ export function incidentPage(folder: string): string {
   return path.join(folder, 'incident.html')
 }
 
-export async function incident(page: Page, same: Same): Promise<void> {
+export async function incident(page: Page, check: Check): Promise<void> {
   const texts = (selector: string) =>
     page.evaluate(`[...document.querySelectorAll('${selector}')].map(one => one.textContent)`)
-  same('the answer', (await page.text('.answer strong')).startsWith('op3 was fenced by op1'), true)
-  same('the lanes', await texts('#heads b'), ['op1 (node 1)', 'op2 (node 2)', 'op3 (node 3)'])
-  same('all events are there', (await page.count('.row')) > 1_500, true)
-  same('markup is text', await page.evaluate(`document.body.textContent.includes(${JSON.stringify(markup)})`), true)
-  same('and does nothing', await page.evaluate('window.hostile === undefined'), true)
+  check('the answer', (await page.text('.answer strong')).startsWith('op3 was fenced by op1'), true)
+  check('the lanes', await texts('#heads b'), ['op1 (node 1)', 'op2 (node 2)', 'op3 (node 3)'])
+  check('all events are there', (await page.count('.row')) > 1_500, true)
+  check('markup is text', await page.evaluate(`document.body.textContent.includes(${JSON.stringify(markup)})`), true)
+  check('and does nothing', await page.evaluate('window.hostile === undefined'), true)
   await page.click('.answer a.recovery')
-  same(
+  check(
     'a link leads to its event',
     /vip was started on op2.*op2-pacemaker\.log:75/.test(await page.text('.row:target')),
     true,
@@ -41,17 +41,17 @@ export async function incident(page: Page, same: Same): Promise<void> {
     const [card, lane] = [document.querySelector('.row:target .card'), document.querySelectorAll('#heads b')[1]].map(one => one.getBoundingClientRect())
     return lane.left <= card.left && card.right <= lane.right && lane.bottom <= card.top && card.bottom <= innerHeight
   })()`
-  same('which is in sight, in the lane of its node', await page.evaluate(inLane), true)
-  same(
+  check('which is in sight, in the lane of its node', await page.evaluate(inLane), true)
+  check(
     'the outage begins with the trigger',
     (await page.text('.row.down')).includes('link 0 to node 3 goes down'),
     true,
   )
   await page.focus('#chains')
   await page.press('Space')
-  same('the chains alone', await page.count('.row:not([hidden])'), await page.count('.row:has(.linked)'))
+  check('the chains alone', await page.count('.row:not([hidden])'), await page.count('.row:has(.linked)'))
   await page.resize(380)
-  same('nothing is wider than a phone', await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), true)
+  check('nothing is wider than a phone', await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), true)
 }
 
 /** Runs `muster show` on a tarball with a recorded standby and its `pe-input` file. Returns the page's path. */
@@ -63,15 +63,15 @@ export function replayPage(folder: string): string {
   return path.join(folder, 'replay.html')
 }
 
-export async function replay(page: Page, same: Same): Promise<void> {
+export async function replay(page: Page, check: Check): Promise<void> {
   const standby = '.replay:has-text("pe-input-2.bz2")'
   await page.evaluate(`document.querySelectorAll('details').forEach(one => { one.open = true })`)
-  same(
+  check(
     'the file, without its folder',
     await page.text(`${standby} h2`),
     'The replay of pe-input-2.bz2 matches the log:',
   )
-  same(
+  check(
     'actions, cause and remedy',
     /^actionsMove address \(beta → .*causebeta is in standby.*avoidkeep beta out of standby/.test(
       await page.text(`${standby} dl`),
@@ -83,5 +83,5 @@ export async function replay(page: Page, same: Same): Promise<void> {
     const [label, text] = [one, one.nextSibling].map(part => part.getBoundingClientRect())
     return label.top === text.top && label.right <= text.left && text.width > 150 && text.right <= innerWidth
   })`
-  same('each text stands beside its label, on a phone too', await page.evaluate(fits), true)
+  check('each text stands beside its label, on a phone too', await page.evaluate(fits), true)
 }

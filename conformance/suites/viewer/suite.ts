@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { Story, StoryStep } from '../../../src/report/story.ts'
 import { draw } from '../../../src/search/reports.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import type { Page, Same } from './browser.ts'
+import type { Page, Check } from './browser.ts'
 import { incident, incidentPage, replay, replayPage } from './incident.ts'
 
 const suite = 'viewer'
@@ -27,7 +27,7 @@ export async function viewer(): Promise<SuiteResult> {
     const story = path.join(folder, 'story.html')
     writeFileSync(story, draw('html', large()))
     const all = [
-      ...Object.entries(scenes).map(([name, play]) => ({ name, play, file: story })),
+      ...Object.entries(scenarios).map(([name, play]) => ({ name, play, file: story })),
       {
         name: 'an incident has its answer first, and a lane for each node',
         play: incident,
@@ -38,13 +38,13 @@ export async function viewer(): Promise<SuiteResult> {
     for (const { name, play, file } of all) {
       const lines: string[] = []
       const page = await browser.open(`file://${file}`, name)
-      const same = (what: string, found: unknown, wanted: unknown) => {
+      const check = (what: string, found: unknown, wanted: unknown) => {
         looks++
         if (JSON.stringify(found) !== JSON.stringify(wanted))
           lines.push(`${what}: ${JSON.stringify(found)}, not ${JSON.stringify(wanted)}`)
       }
-      await play(page, same)
-      same('errors on the page', page.errors, [])
+      await play(page, check)
+      check('errors on the page', page.errors, [])
       await page.close()
       if (lines.length > 0) failures.push({ name, lines })
     }
@@ -52,52 +52,52 @@ export async function viewer(): Promise<SuiteResult> {
     await browser.close()
     rmSync(folder, { recursive: true })
   }
-  const played = Object.keys(scenes).length + 2
+  const played = Object.keys(scenarios).length + 2
   return { suite, played, matched: played - failures.length, looks, failures, leftOut: [] }
 }
 
-const scenes: Readonly<Record<string, (page: Page, same: Same) => Promise<void>>> = {
-  'only what can be seen is drawn': async (page, same) => {
+const scenarios: Readonly<Record<string, (page: Page, check: Check) => Promise<void>>> = {
+  'only what can be seen is drawn': async (page, check) => {
     const rows = await page.count('svg .row')
-    same('fewer than 100 rows of 5,000', rows > 5 && rows < 100, true)
+    check('fewer than 100 rows of 5,000', rows > 5 && rows < 100, true)
     await page.press('End')
-    same('the last step', await page.chosen(), '5000')
-    same('its row is drawn', await page.count('#step-4999'), 1)
+    check('the last step', await page.chosen(), '5000')
+    check('its row is drawn', await page.count('#step-4999'), 1)
   },
-  'keys alone step, search, filter and ask for help': async (page, same) => {
+  'keys alone step, search, filter and ask for help': async (page, check) => {
     for (let i = 0; i < 3; i++) await page.press('ArrowDown')
-    same('after three steps', await page.chosen(), '3')
+    check('after three steps', await page.chosen(), '3')
     await page.press('k')
-    same('one back', await page.chosen(), '2')
+    check('one back', await page.chosen(), '2')
     await page.press('/')
     await page.type('special')
     await page.press('Enter')
-    same('the match', await page.chosen(), '4001')
+    check('the match', await page.chosen(), '4001')
     await page.press('Escape')
     await page.press('Home')
-    same('before the first', await page.chosen(), '0')
+    check('before the first', await page.chosen(), '0')
     await page.press('?')
-    same('help is open', await page.count('dialog[open]'), 1)
+    check('help is open', await page.count('dialog[open]'), 1)
     await page.press('Escape')
     await page.focus('#nodes input')
     await page.press('Space')
-    same('one node is hidden', (await page.text('#count')) !== '5000 of 5000 steps', true)
+    check('one node is hidden', (await page.text('#count')) !== '5000 of 5000 steps', true)
   },
-  'a click shows the step, its changes and the states': async (page, same) => {
+  'a click shows the step, its changes and the states': async (page, check) => {
     await page.click('#step-4')
-    same('the chosen step', await page.chosen(), '5')
-    same('the panel', (await page.text('#step h2')).startsWith('5. '), true)
-    same('what changed is marked', (await page.count('#step tr.changed')) > 0, true)
-    same('its arrow is lit', (await page.count('svg .arrow.lit')) > 0, true)
+    check('the chosen step', await page.chosen(), '5')
+    check('the panel', (await page.text('#step h2')).startsWith('5. '), true)
+    check('what changed is marked', (await page.count('#step tr.changed')) > 0, true)
+    check('its arrow is lit', (await page.count('svg .arrow.lit')) > 0, true)
   },
-  'light and dark': async (page, same) => {
+  'light and dark': async (page, check) => {
     const first = await page.attribute('html', 'data-theme')
     await page.press('t')
-    same('the other one', (await page.attribute('html', 'data-theme')) !== first, true)
+    check('the other one', (await page.attribute('html', 'data-theme')) !== first, true)
   },
-  'hostile texts stay texts': async (page, same) => {
-    same('no element of theirs', await page.count('#hostile'), 0)
-    same('no script of theirs', await page.evaluate('window.hostile === undefined'), true)
+  'hostile texts stay texts': async (page, check) => {
+    check('no element of theirs', await page.count('#hostile'), 0)
+    check('no script of theirs', await page.evaluate('window.hostile === undefined'), true)
   },
 }
 

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Payload } from '../../../src/formats/totem/payload.ts'
-import { nothingOpen, reassemble } from './reassemble.ts'
+import { noFragments, reassemble } from './reassemble.ts'
 
 const hex = (text: string) => Uint8Array.from(Buffer.from(text, 'hex'))
 
 describe('reassembly', () => {
   const play = (payloads: readonly Payload[]) => {
-    let open = nothingOpen
+    let open = noFragments
     let lost = 0
     const messages: string[] = []
     for (const one of payloads) {

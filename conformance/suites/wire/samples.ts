@@ -9,9 +9,9 @@ export interface Sample {
   /** The length of the datagram in bytes; `hex` may show only a prefix. */
   readonly length: number
   readonly hex: string
-  readonly said: Said
+  readonly decoded: Fields
 }
-type Said = Readonly<Record<string, unknown>>
+type Fields = Readonly<Record<string, unknown>>
 
 /** Parses samples of three lines each: a name with a length, the hex, and JSON that may be truncated. */
 export function readSamples(text: string): Sample[] {
@@ -19,28 +19,28 @@ export function readSamples(text: string): Sample[] {
     name: name as string,
     length: Number(length),
     hex: hex as string,
-    said: parsed(json as string),
+    decoded: parsed(json as string),
   }))
 }
 
 /** Lists where the decoded sample differs from its expected fields, and whether re-encoding changes its bytes. */
-export function checkSample({ name, hex, length, said }: Sample): string[] {
+export function checkSample({ name, hex, length, decoded }: Sample): string[] {
   const bytes = Uint8Array.from(Buffer.from(hex, 'hex'))
   const found = decodePacket(bytes)
   if ('refused' in found) return [`${name}: ${found.refused} at ${found.at}`]
   const lines = Buffer.from(encodePacket(found.packet)).equals(bytes) ? [] : [`${name}: is written back differently`]
-  const known = { ...wordsOf(found.packet), len: bytes.byteLength === length ? length : undefined }
-  for (const [key, value] of Object.entries(said)) {
-    const ours = (known as Said)[key]
+  const known = { ...fieldsOf(found.packet), len: bytes.byteLength === length ? length : undefined }
+  for (const [key, value] of Object.entries(decoded)) {
+    const ours = (known as Fields)[key]
     if (ours !== undefined && JSON.stringify(ours) !== JSON.stringify(value))
       lines.push(`${name}: ${key} is ${JSON.stringify(ours)}, expected ${JSON.stringify(value)}`)
   }
   return lines
 }
 
-function parsed(json: string): Said {
+function parsed(json: string): Fields {
   try {
-    return JSON.parse(json) as Said
+    return JSON.parse(json) as Fields
   } catch {
     return {}
   }
@@ -60,7 +60,7 @@ const kinds: Readonly<Record<Packet['kind'], string>> = {
 }
 
 /** Converts a packet to the field names of the samples. */
-function wordsOf(packet: Packet): Said {
+function fieldsOf(packet: Packet): Fields {
   const { nodeid, targetNodeid: target } = packet.header
   const type = kinds[packet.kind]
   return {
@@ -73,7 +73,7 @@ function wordsOf(packet: Packet): Said {
   }
 }
 
-function bodyOf(packet: Packet): Said {
+function bodyOf(packet: Packet): Fields {
   switch (packet.kind) {
     case 'OrfToken':
       return {
@@ -105,17 +105,17 @@ function bodyOf(packet: Packet): Said {
   }
 }
 
-function mcastOf({ seq, thisSeqno, nodeId, guarantee }: Omit<Mcast, 'kind' | 'order' | 'payload'>): Said {
+function mcastOf({ seq, thisSeqno, nodeId, guarantee }: Omit<Mcast, 'kind' | 'order' | 'payload'>): Fields {
   return { seq, this_seqno: thisSeqno, node_id: nodeId, guarantee }
 }
 
-function payloadOf({ payload, order }: Mcast): Said | undefined {
+function payloadOf({ payload, order }: Mcast): Fields | undefined {
   const found = decodePayload(payload, order)
   if ('refused' in found) return undefined
   const { fragmented, continuation, pieces } = found.payload
   return { version: 0, type: 0, fragmented, continuation, lens: pieces.map(piece => piece.byteLength) }
 }
 
-function entryOf({ ring, aru, highDelivered, receivedFlg }: CommitEntry): Said {
+function entryOf({ ring, aru, highDelivered, receivedFlg }: CommitEntry): Fields {
   return { ring: ringOf(ring), aru, high_delivered: highDelivered, received: receivedFlg }
 }

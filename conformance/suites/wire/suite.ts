@@ -57,30 +57,30 @@ function checkSamples(text: string): FileResult {
 function checkCapture(bytes: Uint8Array): FileResult {
   const { datagram, tally } = checker()
   const packets = emptyTally()
-  const strange: Datagram[] = []
+  const unrecognised: Datagram[] = []
   const faults: string[] = []
-  const look = (one: Datagram) => datagram(one.payload, `packet ${one.index} from ${one.from.address}:${one.from.port}`)
+  const roundTrip = (one: Datagram) => datagram(one.payload, `packet ${one.index} from ${one.from.address}:${one.from.port}`)
   for (const one of readCapture(bytes, packets)) {
     if ('error' in one) faults.push(`${one.error} at offset ${one.offset}`)
-    else if (begins(one.payload)) look(one)
-    else if (one.from.port === port || one.to.port === port) strange.push(one)
+    else if (hasTotemMagic(one.payload)) roundTrip(one)
+    else if (one.from.port === port || one.to.port === port) unrecognised.push(one)
   }
   // If no datagram has Totem's magic number, the traffic is knet or encrypted. Otherwise every datagram on the port must decode.
-  const inTheClear = tally.looks > 0
-  if (inTheClear) for (const one of strange) look(one)
+  const plaintext = tally.looks > 0
+  if (plaintext) for (const one of unrecognised) roundTrip(one)
   const more = tally.wrong - tally.lines.length
   const leftOut = [
-    ...(inTheClear ? faults : []),
-    ...(!inTheClear && strange.length + faults.length === 0 ? ['no datagram of corosync in it'] : []),
-    ...(!inTheClear && strange.length > 0 ? [`${strange.length} datagrams of knet, or encrypted ones`] : []),
+    ...(plaintext ? faults : []),
+    ...(!plaintext && unrecognised.length + faults.length === 0 ? ['no datagram of corosync in it'] : []),
+    ...(!plaintext && unrecognised.length > 0 ? [`${unrecognised.length} datagrams of knet, or encrypted ones`] : []),
     ...(tally.lost > 0 ? [`${tally.lost} messages whose fragments are not all there`] : []),
     ...(packets.unfinished > 0 ? [`${packets.unfinished} datagrams whose IP fragments are not all there`] : []),
     ...(packets.cutOff > 0 ? [`${packets.cutOff} packets caught in part`] : []),
   ]
   const lines = [...tally.lines, ...(more > 0 ? [`and ${more} more`] : [])]
-  return { looks: tally.looks, lines: inTheClear ? lines : faults, leftOut, tally, packets }
+  return { looks: tally.looks, lines: plaintext ? lines : faults, leftOut, tally, packets }
 }
 
-function begins([first, second]: Uint8Array): boolean {
+function hasTotemMagic([first, second]: Uint8Array): boolean {
   return (first === 0x70 && second === 0xc0) || (first === 0xc0 && second === 0x70)
 }

@@ -13,7 +13,7 @@ import {
   type Payload,
 } from '../../../src/formats/totem/payload.ts'
 import { decodeService, decodeSync, encodeService, encodeSync } from '../../../src/formats/totem/service.ts'
-import { nothingOpen, type Open, reassemble } from './reassemble.ts'
+import { noFragments, type Fragments, reassemble } from './reassemble.ts'
 
 /** The totals of the round trips so far; `of` counts the decoded items by kind. */
 export interface Tally {
@@ -43,15 +43,15 @@ const mostLines = 5
  */
 export function checker(): Checker {
   const tally: Tally = { of: new Map(), looks: 0, wrong: 0, lines: [], lost: 0 }
-  const met = new Set<string>()
-  const open = new Map<number, Open>()
+  const seen = new Set<string>()
+  const open = new Map<number, Fragments>()
 
   const differs = (line: string) => {
     tally.wrong++
     if (tally.lines.length < mostLines) tally.lines.push(line)
   }
   /** Decodes, re-encodes and compares. Returns the decoded value. */
-  function look<T>(bytes: Uint8Array, order: ByteOrder, codec: Codec<T>, where: string): T | undefined {
+  function roundTrip<T>(bytes: Uint8Array, order: ByteOrder, codec: Codec<T>, where: string): T | undefined {
     tally.looks++
     const found = codec.read(bytes, order)
     if (isRefusal(found)) {
@@ -67,7 +67,7 @@ export function checker(): Checker {
   }
 
   function datagram(bytes: Uint8Array, where: string): void {
-    const found = look(bytes, bytes[0] === 0xc0 ? 'big' : 'little', packets, where)
+    const found = roundTrip(bytes, bytes[0] === 0xc0 ? 'big' : 'little', packets, where)
     if (!found) return
     const { packet } = found
     count(tally, packet.kind)
@@ -78,24 +78,24 @@ export function checker(): Checker {
   function multicast(mcast: Mcast, where: string): void {
     const { ring, seq, systemFrom, order } = mcast
     const key = `${systemFrom} ${ring.rep} ${ring.seq} ${seq}`
-    if (met.has(key)) return
-    met.add(key)
-    const found = look(mcast.payload, order, payloads, where)
+    if (seen.has(key)) return
+    seen.add(key)
+    const found = roundTrip(mcast.payload, order, payloads, where)
     if (!found) return
     count(tally, 'payload')
-    const step = reassemble(open.get(systemFrom) ?? nothingOpen, found.payload)
+    const step = reassemble(open.get(systemFrom) ?? noFragments, found.payload)
     open.set(systemFrom, step.open)
     tally.lost += step.lost
     for (const message of step.messages) whole(message, order, where)
   }
 
   function whole(bytes: Uint8Array, order: ByteOrder, where: string): void {
-    const found = look(bytes, order, groupMessages, where)
+    const found = roundTrip(bytes, order, groupMessages, where)
     if (!found) return
     const { groups, body } = found.message
     const sync = groups.length === 1 && groups[0] === 'sync'
     const inGroup = `${where}, group ${JSON.stringify(groups)}`
-    const inner = sync ? look(body, order, syncs, inGroup) : look(body, order, services, inGroup)
+    const inner = sync ? roundTrip(body, order, syncs, inGroup) : roundTrip(body, order, services, inGroup)
     if (!inner) return
     const { message } = inner
     count(tally, message.kind === 'Unknown' ? `Unknown ${message.id}` : message.kind)

@@ -94,7 +94,7 @@ describe('the wire suite', () => {
   })
   test('compares a sample with its expected fields', () => {
     const hex = '70c00305000100000000000000010000000500000000000000'
-    const sample = (said: object) => checkSample({ name: 'cancel', length: 25, hex, said: said as never })
+    const sample = (decoded: object) => checkSample({ name: 'cancel', length: 25, hex, decoded: decoded as never })
     expect(sample({ type: 'hold_cancel', ring: '1.5', nodeid: 1, len: 25, endian: '<' })).toEqual([])
     expect(sample({ ring: '1.6' })).toEqual(['cancel: ring is "1.5", expected "1.6"'])
   })
@@ -104,12 +104,12 @@ describe('the wire suite', () => {
 const corpus = path.join(process.env.MUSTER_CORPUS ?? '../shared/corpus', 'corosync')
 describe.skipIf(!existsSync(corpus))(`real datagrams in ${corpus} (skipped without it)`, () => {
   const names = existsSync(corpus) ? wireFiles(corpus) : []
-  const met = new Set<string>()
+  const seen = new Set<string>()
   test.each(names)('%s comes back byte for byte', name => {
     const { looks, lines, tally } = checkFile(readFileSync(path.join(corpus, name)), name)
     expect(lines).toEqual([])
     expect(looks).toBeGreaterThan(0)
-    for (const kind of tally?.of.keys() ?? []) met.add(kind)
+    for (const kind of tally?.of.keys() ?? []) seen.add(kind)
   })
   test('include every kind of datagram and message', () => {
     const expected = [
@@ -117,6 +117,6 @@ describe.skipIf(!existsSync(corpus))(`real datagrams in ${corpus} (skipped witho
       ...['SyncServiceBuild', 'SyncBarrier', 'CmapMcast', 'VotequorumNodeInfo'],
       ...['CpgProcJoin', 'CpgProcLeave', 'CpgJoinList', 'CpgMcast', 'CpgDownlist'],
     ]
-    expect([...met]).toEqual(expect.arrayContaining(expected))
+    expect([...seen]).toEqual(expect.arrayContaining(expected))
   })
 })
