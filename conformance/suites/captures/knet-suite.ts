@@ -50,7 +50,11 @@ export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResul
   const all = [...checked, ...applicable.map(({ name, failure }) => ({ name, lines: failure === undefined ? [] : [failure] }))]
   const failures = all.filter(({ lines }) => lines.length > 0).map(({ name, lines }) => ({ name, lines }))
   return {
-    ...{ suite, played: all.length, matched: all.length - failures.length, failures, leftOut: [] },
+    suite,
+    played: all.length,
+    matched: all.length - failures.length,
+    failures,
+    leftOut: [],
     looks: checked.reduce((sum, { looks }) => sum + looks, 0),
     told: [`${runs.length} captures, and ${applicable.length} made of them with messages taken out or made wrong`],
   }

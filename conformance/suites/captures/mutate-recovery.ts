@@ -43,8 +43,16 @@ function inserted(recorded: Recorded, random: Random): Mutated | undefined {
   const header = { nodeid, targetNodeid: 0 }
   const inside = encodePayload({ fragmented: 0, continuation: 0, pieces: [Uint8Array.of(1, 2, 3)] }, 'little')
   const mcast: Mcast = {
-    ...{ kind: 'Mcast', header, systemFrom: nodeid, seq: seq + 1, thisSeqno: 0, ring, nodeId: 0, guarantee: 0 },
-    ...{ order: 'little', payload: inside },
+    kind: 'Mcast',
+    header,
+    systemFrom: nodeid,
+    seq: seq + 1,
+    thisSeqno: 0,
+    ring,
+    nodeId: 0,
+    guarantee: 0,
+    order: 'little',
+    payload: inside,
   }
   const sent = { ...at(datagrams, next.position), payload: encodePacket(mcast) }
   const byPosition = new Map(packets.map(one => [one.position, one.packet]))

@@ -2,7 +2,7 @@ import type { Random } from '../../../src/core/random.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 
 /** Removes packets, as a real capture may miss them. A property that then fails wrongly assumes a complete capture. */
-export type Thinning = (datagrams: readonly Datagram[], random: Random) => readonly Datagram[]
+type Thinning = (datagrams: readonly Datagram[], random: Random) => readonly Datagram[]
 
 export const thinnings: Readonly<Record<string, Thinning>> = {
   'three in ten missing': (all, random) => all.filter(() => !random.chance(0.3)),

@@ -4,7 +4,7 @@ import { element, updating } from '../../../src/formats/cib/verbatim.ts'
 import { type Element, within } from '../../../src/formats/cib/xml.ts'
 
 /** A documented difference from Pacemaker 2.1.5. It explains a verdict only if both agree on the CIB that `without` returns. */
-export interface Difference {
+interface Difference {
   readonly name: string
   readonly without: (root: Element) => Element
 }

@@ -8,7 +8,7 @@ export interface Mutant {
 }
 
 /** Elements by their names. Drawing a name first makes a rare element as likely as an nvpair. */
-export type ByName = ReadonlyMap<string, readonly Element[]>
+type ByName = ReadonlyMap<string, readonly Element[]>
 
 export function byName(roots: readonly Element[]): ByName {
   const found = new Map<string, Element[]>()

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { Verdict } from './real.ts'
 
 /** A known reason why only one of corosync and Muster refuses a file. */
-export interface Explained {
+interface Explained {
   readonly name: string
   readonly reason: string
   /** Matches corosync's message when only corosync refuses the file. */

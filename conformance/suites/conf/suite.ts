@@ -92,7 +92,9 @@ async function randomFiles(): Promise<Part> {
 }
 
 const withoutCorosync: Part = {
-  ...{ matched: 0, played: 0, failures: [] },
+  matched: 0,
+  played: 0,
+  failures: [],
   leftOut: [{ name: 'random files', reason: 'there is no corosync here' }],
 }
 

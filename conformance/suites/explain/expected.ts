@@ -1,5 +1,5 @@
 /** The expected result for a capture that cannot be fully explained, and the reason. */
-export interface Expected {
+interface Expected {
   /** The minimum number of explained packets. `stops` is the maximum number of points at which the replay of a node fails. */
   readonly atLeast: number
   readonly stops: number

@@ -14,7 +14,7 @@ export interface Usage {
 const daemons = /^(?:node|muster|corosync|pacemaker)/
 const ticksPerSecond = 100
 
-export function usageOf(host: Host): Usage {
+function usageOf(host: Host): Usage {
   const total = { cpuSeconds: 0, pssMib: 0, written: 0 }
   for (const pid of readdirSync(host.file('/proc')).filter(name => /^\d+$/.test(name))) {
     const read = (name: string): string => readOrNothing(host.file(`/proc/${pid}/${name}`))

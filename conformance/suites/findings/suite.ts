@@ -249,8 +249,13 @@ export async function findings(): Promise<SuiteResult> {
     }
   const played = wanted.length * tokens.length
   return {
-    ...{ suite: 'findings', played, matched: played - failures.length, looks: played * rounds },
-    ...{ failures, leftOut: [], told },
+    suite: 'findings',
+    played,
+    matched: played - failures.length,
+    looks: played * rounds,
+    failures,
+    leftOut: [],
+    told,
   }
 }
 

@@ -101,7 +101,10 @@ describe('muster conform on logs', () => {
     ])
     const json = JSON.parse((await conform([file], { json: true })).text)
     expect(json).toMatchObject({
-      ...{ version: 1, judgement: 'rejected', nodes: [1], laws: 'LogLaws' },
+      version: 1,
+      judgement: 'rejected',
+      nodes: [1],
+      laws: 'LogLaws',
       rejection: { file: 'wrong.log', line: at, column: 56, node: 1, law: 'lowestIsRep' },
     })
   })
@@ -308,7 +311,9 @@ describe('the suite of logs', () => {
     ...formed(node, { seq: 21, from: { [node]: `${node}.12` }, before: [] }),
   ]
   const made = (name: string): Run => ({
-    ...{ name, plain: true, conf: readCorosyncConf(conf(), 'corosync.conf').conf },
+    name,
+    plain: true,
+    conf: readCorosyncConf(conf(), 'corosync.conf').conf,
     logs: new Map(([1, 2, 3] as const).map(node => [node, linesOf(bootAgain(node))])),
   })
   test('mutants of a synthetic run are rejected at the expected line', async () => {

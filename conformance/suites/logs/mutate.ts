@@ -4,7 +4,7 @@ import { conflictingCommit, otherMembers } from './mutate-rings.ts'
 import { changed, listIn, type Mutated, type Mutation, type Recorded, type NodeLine, linesMatching } from './recorded.ts'
 
 /** A mutation; `coarse` is set if its fault is also detectable in a log without `debug`. */
-export interface Kind {
+interface Kind {
   readonly make: Mutation
   readonly coarse: boolean
 }
@@ -31,9 +31,9 @@ export const mutations: Readonly<Record<string, Kind>> = {
   'ring sequence starts over': { make: startsOver, coarse: false },
 }
 
-export const formedLine = /^A new membership \(/
+const formedLine = /^A new membership \(/
 
-export function pickOne<T>(random: Random, items: readonly T[]): T | undefined {
+function pickOne<T>(random: Random, items: readonly T[]): T | undefined {
   return items.length === 0 ? undefined : random.pick(items)
 }
 
@@ -52,7 +52,7 @@ function without(said: string, id: number): string {
   const rest = listIn(said).filter(one => one !== id)
   return said.replace(/\[\d+\]:.*$/, `[${rest.length}]:${rest.map(one => ` ${one}`).join('')}`)
 }
-export function formedSeq({ said }: NodeLine): number {
+function formedSeq({ said }: NodeLine): number {
   return readRing(/\((\S+)\)/.exec(said)?.[1] ?? '')?.seq ?? 0
 }
 

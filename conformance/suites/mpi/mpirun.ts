@@ -8,7 +8,7 @@ export interface RunResult {
   readonly stderr: string
 }
 
-export interface LaunchOptions {
+interface LaunchOptions {
   /** If this is absent or 0, `mpirun` is not used. */
   readonly ranks?: number
   /** The arguments that precede Node on the command line: options of `mpirun`, or a wrapper. */

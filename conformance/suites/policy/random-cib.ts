@@ -192,7 +192,9 @@ export class RandomCluster {
 
   #order(first: Resource, next: Resource): string {
     return tag('rsc_order', {
-      ...{ id: `${first.id}-then-${next.id}`, first: this.#partOf(first), then: this.#partOf(next) },
+      id: `${first.id}-then-${next.id}`,
+      first: this.#partOf(first),
+      then: this.#partOf(next),
       'first-action': this.#maybe(first.sort === 'promotable' ? 0.6 : 0, 'promote'),
       'then-action': this.#maybe(next.sort === 'promotable' ? 0.3 : 0, 'promote') ?? 'start',
       kind: this.#maybe(0.2, 'Optional'),
@@ -204,8 +206,11 @@ export class RandomCluster {
     if (!this.#recent && (dependent.sort !== 'primitive' || primary.sort !== 'primitive')) return ''
     const role = ({ sort }: Resource) => this.#maybe(sort === 'promotable' ? 0.6 : 0, 'Promoted', 'Promoted', 'Unpromoted')
     return tag('rsc_colocation', {
-      ...{ id: `${dependent.id}-with-${primary.id}`, rsc: this.#partOf(dependent), 'with-rsc': this.#partOf(primary) },
-      ...{ 'rsc-role': role(dependent), 'with-rsc-role': role(primary) },
+      id: `${dependent.id}-with-${primary.id}`,
+      rsc: this.#partOf(dependent),
+      'with-rsc': this.#partOf(primary),
+      'rsc-role': role(dependent),
+      'with-rsc-role': role(primary),
       score: this.#ifRecent<string | number>(0.5, '-INFINITY', 200, -200) ?? 'INFINITY',
       'node-attribute': this.#ifRecent(0.1, 'rack'),
     })

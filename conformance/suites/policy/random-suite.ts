@@ -40,7 +40,11 @@ export async function policyRandom(): Promise<SuiteResult> {
   // The files are kept for inspection if anything differs.
   if (failures.length + leftOut.length === 0) rmSync(folder, { recursive: true })
   return {
-    ...{ suite, played: played.length, matched: played.length - failures.length, failures, leftOut },
+    suite,
+    played: played.length,
+    matched: played.length - failures.length,
+    failures,
+    leftOut,
     looks: played.reduce((sum, one) => sum + one.looks, 0),
     told: [`beside crm_simulate ${version}, seeds ${first} to ${seeds.at(-1)}`],
   }

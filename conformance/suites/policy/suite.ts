@@ -34,7 +34,10 @@ export async function policy({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const tiers = [...new Set(results.map(one => one.test.tier))].sort()
   const seconds = results.reduce((sum, one) => sum + one.seconds, 0)
   return {
-    ...{ suite, matched: matching(results, 'L1'), played: results.length, pinned: pinned.L1 },
+    suite,
+    matched: matching(results, 'L1'),
+    played: results.length,
+    pinned: pinned.L1,
     looks: results.length * names.length,
     failures: names
       .filter(level => matching(results, level) < pinned[level])

@@ -36,8 +36,12 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
   failures.push(...reported.failures)
   const played = runs.length + reported.played
   return {
-    ...{ suite, matched: played - failures.length, played },
-    ...{ looks: 3 * runs.length + reported.looks, failures, leftOut: reported.leftOut },
+    suite,
+    matched: played - failures.length,
+    played,
+    looks: 3 * runs.length + reported.looks,
+    failures,
+    leftOut: reported.leftOut,
   }
 }
 

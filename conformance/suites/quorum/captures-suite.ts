@@ -33,7 +33,10 @@ export async function quorumCaptures({ corpus }: SuiteOptions): Promise<SuiteRes
   const failures = played.filter(one => one.mismatches.length > 0)
   const sum = (of: (one: FileResult) => number) => played.reduce((all, one) => all + of(one), 0)
   return {
-    ...{ suite, played: played.length, matched: played.length - failures.length, looks: sum(one => one.looks) },
+    suite,
+    played: played.length,
+    matched: played.length - failures.length,
+    looks: sum(one => one.looks),
     failures: failures.map(({ name, mismatches }) => ({ name, lines: mismatches.map(formatMismatch) })),
     leftOut: results.flatMap(({ name, leftOut }) => (leftOut === undefined ? [] : [{ name, reason: leftOut }])),
     relevant: [
@@ -77,7 +80,10 @@ export function explainRun(
   })
   const sum = (of: (one: (typeof nodes)[number]) => number) => nodes.reduce((all, one) => all + of(one), 0)
   return {
-    ...{ nodes: nodes.length, looks: sum(one => one.looks), open: sum(one => one.open), late: sum(one => one.late) },
+    nodes: nodes.length,
+    looks: sum(one => one.looks),
+    open: sum(one => one.open),
+    late: sum(one => one.late),
     mismatches: nodes.flatMap(one => one.mismatches),
   }
 }

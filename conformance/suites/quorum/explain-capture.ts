@@ -8,7 +8,7 @@ import { differences, type LoggedLook, type Mismatch } from './scenario.ts'
 import { type RingName, ringOf, type WireMessage, type WireRing } from './wire-rings.ts'
 
 /** The result of replaying a capture for one node. */
-export interface Explained {
+interface Explained {
   /** The number of comparisons: the node's own messages, and client observations. */
   readonly looks: number
   /** The number of client observations for which the packets left more than one candidate state. */
@@ -166,7 +166,8 @@ class Explanation {
     for (let alone = 0; alone <= this.#unseen.length; alone++) {
       if (alone > 0) candidates = this.#installSingleton(candidates, this.#unseen[alone - 1] as WireRing)
       const shown = distinct(candidates.map(candidate => this.#fireTimers(candidate, at))).map(candidate => ({
-        ...{ candidate, found: differences(seen, see(this.#node, candidate.state)) },
+        candidate,
+        found: differences(seen, see(this.#node, candidate.state)),
       }))
       found ??= shown[0]?.found
       const fitting = shown.filter(one => one.found.length === 0).map(one => one.candidate)

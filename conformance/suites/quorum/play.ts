@@ -12,7 +12,7 @@ export type Played =
   | { readonly name: string; readonly leftOut: string }
 
 /** Whether a starting node joins the running nodes at once, or forms a singleton ring first. */
-export type Boot = 'joining' | 'alone first'
+type Boot = 'joining' | 'alone first'
 
 /**
  * Runs a scenario on the votequorum reducer, and compares each node's status at each observation. A node whose configuration the spec

@@ -141,7 +141,9 @@ function seenOf(row: Row): Seen {
   }
   const given = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
   return {
-    ...{ members: row.members ?? [], quorate: row.quorate === 'Yes', ...given },
+    members: row.members ?? [],
+    quorate: row.quorate === 'Yes',
+    ...given,
     ...(row.flags !== undefined && { flags: row.flags.trim() }),
   }
 }

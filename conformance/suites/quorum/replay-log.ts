@@ -9,7 +9,7 @@ import { differences, type LoggedLook, type Mismatch, type VoteChange } from './
 /** Votequorum's number among the services. */
 export const votequorum = 5
 
-export interface Logged {
+interface Logged {
   readonly entries: readonly LogEntry[]
   readonly looks: readonly LoggedLook[]
   readonly changes?: readonly VoteChange[]
@@ -108,7 +108,10 @@ class Replay {
 
   #deliverNodeInfo(from: NodeId, about: number, { votes, expected, flags }: LoggedInfo): void {
     const payload = rec({
-      ...{ kind: 'NodeInfo', about: about === 0 ? null : about, votes, expected },
+      kind: 'NodeInfo',
+      about: about === 0 ? null : about,
+      votes,
+      expected,
       flags: nodeInfoFlags(flags),
     })
     const mine = from === this.#node.self && about === from ? this.#pendingInfo.shift() : undefined
@@ -151,8 +154,12 @@ class Replay {
     this.looks++
     if (expected === found) return
     this.mismatches.push({
-      ...{ look: this.looks, label: `${label} at ${new Date(this.#now).toISOString()}`, node: this.#node.self, field },
-      ...{ expected: String(expected), found: String(found) },
+      look: this.looks,
+      label: `${label} at ${new Date(this.#now).toISOString()}`,
+      node: this.#node.self,
+      field,
+      expected: String(expected),
+      found: String(found),
     })
   }
 }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
 
-export interface Started {
+interface Started {
   readonly child: ChildProcess
   /** Waits until the output from now on contains this text; rejects if the process exits first. */
   readonly prints: (text: string) => Promise<void>

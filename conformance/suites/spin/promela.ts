@@ -24,7 +24,7 @@ export function twoPhase(resources: number): string {
   )
 }
 
-export interface RaftSize {
+interface RaftSize {
   readonly nodes: number
   readonly terms: number
   readonly reboots: number

@@ -47,8 +47,12 @@ export async function spin(): Promise<SuiteResult> {
     if (lines.length > 0) failures.push({ name, lines })
   }
   return {
-    ...{ suite, played: played.length, matched: played.length - failures.length, looks: 2 * played.length },
-    ...{ failures, leftOut: [{ name: large, reason: 'a minute of SPIN and gigabytes; `npm run bench` compares it' }] },
+    suite,
+    played: played.length,
+    matched: played.length - failures.length,
+    looks: 2 * played.length,
+    failures,
+    leftOut: [{ name: large, reason: 'a minute of SPIN and gigabytes; `npm run bench` compares it' }],
   }
 }
 

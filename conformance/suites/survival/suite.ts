@@ -29,7 +29,9 @@ export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
   }
   const played = all.filter(one => one.leftOut === undefined)
   return {
-    ...{ suite, played: played.length, matched: played.filter(one => one.lines.length === 0).length },
+    suite,
+    played: played.length,
+    matched: played.filter(one => one.lines.length === 0).length,
     looks: played.reduce((sum, one) => sum + one.looks, 0),
     failures: played.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines })),
     leftOut: all.flatMap(({ name, leftOut }) => (leftOut === undefined ? [] : [{ name, reason: leftOut }])),

@@ -7,7 +7,7 @@ import { exploreModel } from '../../../src/search/explore-models.ts'
 import { timeoutSeconds, type TlcRun, tlc } from './tlc.ts'
 
 /** The result of checking one model with Muster and TLC; `lines` are the differences. */
-export interface Comparison {
+interface Comparison {
   readonly model: string
   readonly distinct: number
   readonly theirs: number
@@ -18,7 +18,7 @@ export interface Comparison {
 }
 
 /** Looks up a linked machine by name. */
-export type Machines = (name: string) => AnyMachine
+type Machines = (name: string) => AnyMachine
 
 /**
  * Checks a model with Muster and with TLC. It compares the verdict and the length of the shortest counterexample; the number of distinct
@@ -52,7 +52,9 @@ export async function compareModel(
     .filter(one => one.run.late)
     .map(one => `sometimes ${one.name}: TLC did not end within ${timeoutSeconds} s`)
   return {
-    ...{ model: model.name, distinct: whole.distinct, theirs: counted.distinct },
+    model: model.name,
+    distinct: whole.distinct,
+    theirs: counted.distinct,
     looks: 1 + (complete ? 2 : 0) + seen.length,
     unchecked: [...module.leftOut, ...late],
     lines: [

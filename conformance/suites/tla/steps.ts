@@ -9,7 +9,7 @@ import type { TMachine, TProgram } from '../../../src/lang/typed.ts'
 import { tlc } from './tlc.ts'
 
 /** The result of checking random steps of one machine with TLC. */
-export interface StepsResult {
+interface StepsResult {
   readonly kept: number
   /** The `ASSUME` of the first step whose result differs in TLC, or any other error of TLC. */
   readonly error?: string

@@ -37,7 +37,10 @@ export function tlc(name: string, module: string, config: string): TlcRun {
   const java = ['-XX:+UseSerialGC', '-Xss64m', '-cp', process.env.TLA2TOOLS ?? '', 'tlc2.TLC']
   const options = ['-workers', '1', '-noGenerateSpecTE', '-metadir', path.join(folder, 'states')]
   const { stdout, stderr, error } = spawnSync('java', [...java, ...options, `${name}.tla`], {
-    ...{ cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 28, timeout: 1000 * timeoutSeconds },
+    cwd: folder,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
+    timeout: 1000 * timeoutSeconds,
   })
   rmSync(folder, { recursive: true })
   const late = (error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT'

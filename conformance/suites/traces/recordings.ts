@@ -83,7 +83,8 @@ export const recordings: readonly Recording[] = [
     name: 'resource-moves',
     judgement: 'accepted',
     plan: {
-      ...{ ...three, setup: () => resources() },
+      ...three,
+      setup: () => resources(),
       acts: [...boots(0, 1, 2, 3), { at: 1200, kind: 'crash', node: 2 }, ...stops(3000, 1, 3)],
     },
   },
@@ -92,7 +93,8 @@ export const recordings: readonly Recording[] = [
     name: 'resource-runs-twice',
     judgement: 'rejected',
     plan: {
-      ...{ ...three, setup: () => resources(false) },
+      ...three,
+      setup: () => resources(false),
       acts: [...boots(0, 1, 2, 3), { at: 1200, kind: 'split', groups: [[2], [1, 3]] }, ...stops(2600, 1, 2, 3)],
     },
   },
@@ -100,7 +102,8 @@ export const recordings: readonly Recording[] = [
     name: 'ticket-changes-sites',
     judgement: 'accepted',
     plan: {
-      ...{ ...three, setup: () => tickets },
+      ...three,
+      setup: () => tickets,
       acts: [
         ...boots(0, 1, 2, 3),
         { at: 100, kind: 'tell', node: 1, signal: rec({ kind: 'GrantTicket', immediate: true }) },
@@ -115,7 +118,9 @@ export const recordings: readonly Recording[] = [
     name: 'satellite-adopted',
     judgement: 'accepted',
     plan: {
-      ...{ ...three, setup: () => satellites, options: { twoNode: true } },
+      ...three,
+      setup: () => satellites,
+      options: { twoNode: true },
       acts: [
         ...boots(0, 3, 1, 2),
         { at: 900, kind: 'crash', node: 1 },

@@ -1,5 +1,5 @@
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
-import { List, mapOf, rec, setOf, type Value } from '../../../src/core/value.ts'
+import { mapOf, setOf } from '../../../src/core/value.ts'
 import { configureNode, type MachineConfig } from '../../../src/runtime/control/configure.ts'
 import { createSim, type Sim } from '../../../src/simulate/sim.ts'
 import { calmLinks, type Links } from '../../../src/simulate/sim-net.ts'
@@ -19,7 +19,7 @@ export interface RunPlan {
 }
 
 /** An action, with its time in milliseconds. */
-export type Action = { readonly at: number } & (
+type Action = { readonly at: number } & (
   | { readonly kind: 'start' | 'crash' | 'crashWithin' | 'stop'; readonly node: NodeId }
   | { readonly kind: 'split'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly kind: 'heal' }
@@ -91,9 +91,4 @@ export function boots(at: number, ...nodes: readonly NodeId[]): Action[] {
 
 export function stops(at: number, ...nodes: readonly NodeId[]): Action[] {
   return nodes.map(node => ({ at, kind: 'stop', node }))
-}
-
-/** `tieBreaker: Listed([…])`, as the machine takes it. */
-export function listed(...order: readonly NodeId[]): Value {
-  return rec({ kind: 'Listed', _1: new List(order) })
 }

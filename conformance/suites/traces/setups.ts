@@ -96,8 +96,14 @@ export const tickets: Setup = {
   stackOf: () => ({ name: 'Tickets', machines: ['Ticket'] }),
   configs: () => ({
     Ticket: {
-      ...{ sites: setOf([1, 2]), arbitrators: setOf([3]), keeps: 'Registry' },
-      ...{ expire: 3_000, renewalFreq: 1_500, timeout: 200, retries: 3, acquireAfter: 500 },
+      sites: setOf([1, 2]),
+      arbitrators: setOf([3]),
+      keeps: 'Registry',
+      expire: 3_000,
+      renewalFreq: 1_500,
+      timeout: 200,
+      retries: 3,
+      acquireAfter: 500,
     },
   }),
 }

@@ -108,7 +108,9 @@ function large(): Story {
     const [at, from] = [i % 10, (i + 9) % 10]
     const hostile = i === 7 ? '</script><b id="hostile">x</b><script>window.hostile=1</script>' : ''
     return {
-      ...{ kind: i % 50 === 49 ? 'lose' : 'deliver', at, text: `step ${i}${i === 4000 ? ' special' : ''}${hostile}` },
+      kind: i % 50 === 49 ? 'lose' : 'deliver',
+      at,
+      text: `step ${i}${i === 4000 ? ' special' : ''}${hostile}`,
       changes: [`node ${at + 1} round: ${i} → ${i + 1}`],
       takes: { sent: i - 1, from, to: at, name: `Token(seq: ${i})` },
       sends: [{ to: (at + 1) % 10, name: `Token(seq: ${i + 1})` }],

@@ -4,7 +4,7 @@ import type { CommitEntry, Mcast, Packet, RetransmitItem } from '../../../src/fo
 import { decodePayload } from '../../../src/formats/totem/payload.ts'
 
 /** A datagram in hex, and the fields that an independent decoder found in it. */
-export interface Sample {
+interface Sample {
   readonly name: string
   /** The length of the datagram in bytes; `hex` may show only a prefix. */
   readonly length: number

@@ -59,15 +59,15 @@ function checkCapture(bytes: Uint8Array): FileResult {
   const packets = emptyTally()
   const unrecognised: Datagram[] = []
   const faults: string[] = []
-  const roundTrip = (one: Datagram) => datagram(one.payload, `packet ${one.index} from ${one.from.address}:${one.from.port}`)
+  const check = (one: Datagram) => datagram(one.payload, `packet ${one.index} from ${one.from.address}:${one.from.port}`)
   for (const one of readCapture(bytes, packets)) {
     if ('error' in one) faults.push(`${one.error} at offset ${one.offset}`)
-    else if (hasTotemMagic(one.payload)) roundTrip(one)
+    else if (hasTotemMagic(one.payload)) check(one)
     else if (one.from.port === port || one.to.port === port) unrecognised.push(one)
   }
   // If no datagram has Totem's magic number, the traffic is knet or encrypted. Otherwise every datagram on the port must decode.
   const plaintext = tally.looks > 0
-  if (plaintext) for (const one of unrecognised) roundTrip(one)
+  if (plaintext) for (const one of unrecognised) check(one)
   const more = tally.wrong - tally.lines.length
   const leftOut = [
     ...(plaintext ? faults : []),

@@ -29,7 +29,7 @@ export interface Tally {
 }
 
 /** Decodes datagrams and every layer within them, re-encodes them, and compares the bytes. */
-export interface Checker {
+interface Checker {
   /** `where` is the prefix of any failure message. */
   readonly datagram: (bytes: Uint8Array, where: string) => void
   readonly tally: Tally
