@@ -62,6 +62,7 @@ async function applyStep(ring: Ring, step: Step): Promise<void> {
 }
 
 const one = (node: number): Step => ({ boot: [node] })
+const split = (...partitions: readonly (readonly number[])[]): Step => ({ split: partitions })
 const leavesAndComesBack = (node: number): readonly Step[] => [{ leave: node }, one(node)]
 const inTurn = (...nodes: readonly number[]): readonly Step[] => nodes.map(one)
 
@@ -79,18 +80,7 @@ export const downscaleFindings: readonly Finding[] = [
       runSteps(
         token,
         { size: 4 },
-        [
-          { boot: [1, 2] },
-          ...[{ leave: 1 }, one(3), one(1)],
-          { split: [[1, 2, 3], [4]] },
-          one(4),
-          {
-            split: [
-              [1, 3],
-              [2, 4],
-            ],
-          },
-        ],
+        [{ boot: [1, 2] }, { leave: 1 }, one(3), one(1), split([1, 2, 3], [4]), one(4), split([1, 3], [2, 4])],
         quorateConflict,
       ),
   },
@@ -101,17 +91,7 @@ export const downscaleFindings: readonly Finding[] = [
       runSteps(
         token,
         { size: 4 },
-        [
-          { boot: [1, 2, 3, 4] },
-          { leave: 4 },
-          {
-            split: [
-              [1, 4],
-              [2, 3],
-            ],
-          },
-          'whole',
-        ],
+        [{ boot: [1, 2, 3, 4] }, { leave: 4 }, split([1, 4], [2, 3]), 'whole'],
         quorumsDiffer,
       ),
   },
@@ -122,17 +102,7 @@ export const downscaleFindings: readonly Finding[] = [
       runSteps(
         token,
         { size: 6 },
-        [
-          { boot: [1, 2, 3, 4, 5, 6] },
-          { leave: 1 },
-          {
-            split: [
-              [1, 2],
-              [3, 4, 5, 6],
-            ],
-          },
-          'whole',
-        ],
+        [{ boot: [1, 2, 3, 4, 5, 6] }, { leave: 1 }, split([1, 2], [3, 4, 5, 6]), 'whole'],
         quorumsDiffer,
       ),
   },
@@ -150,18 +120,7 @@ export const downscaleFindings: readonly Finding[] = [
       runSteps(
         token,
         { size: 7 },
-        [
-          { boot: [1, 3, 4] },
-          ...leavesAndComesBack(4),
-          ...inTurn(5, 2),
-          {
-            split: [
-              [1, 2, 3],
-              [4, 5, 6, 7],
-            ],
-          },
-          ...inTurn(6, 7),
-        ],
+        [{ boot: [1, 3, 4] }, ...leavesAndComesBack(4), ...inTurn(5, 2), split([1, 2, 3], [4, 5, 6, 7]), ...inTurn(6, 7)],
         quorateConflict,
       ),
   },
@@ -183,18 +142,7 @@ export const downscaleFindings: readonly Finding[] = [
       runSteps(
         token,
         { size: 5, options: ['wait_for_all: 1'] },
-        [
-          { boot: [2, 3] },
-          ...leavesAndComesBack(2),
-          one(1),
-          {
-            split: [
-              [1, 2],
-              [3, 4, 5],
-            ],
-          },
-          ...inTurn(4, 5),
-        ],
+        [{ boot: [2, 3] }, ...leavesAndComesBack(2), one(1), split([1, 2], [3, 4, 5]), ...inTurn(4, 5)],
         quorateConflict,
       ),
   },

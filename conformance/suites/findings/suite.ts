@@ -37,6 +37,7 @@ const defaultFindings = [
   'a quorum device with one vote',
 ]
 
+const split = (...partitions: readonly (readonly number[])[]) => partitions
 const listed = ['auto_tie_breaker: 1', 'auto_tie_breaker_node: 1 3']
 const standing = ['last_man_standing: 1', 'last_man_standing_window: 300']
 
@@ -55,180 +56,115 @@ const all: readonly Finding[] = [
     name: 'four nodes whose links flap: joins that are answered for ever, and no ring',
     // The partitions must occur within one timeout of each other, which a busy machine may prevent.
     always: false,
-    play: token => joinStorm(token),
+    play: joinStorm,
   },
   {
     name: 'auto_tie_breaker, boot of the fourth into a half: one view disagrees',
     always: true,
-    play: token =>
-      splits(
-        token,
-        ['auto_tie_breaker: 1'],
-        4,
-        [
-          [
-            [1, 4],
-            [2, 3],
-          ],
-        ],
-        [4],
-      ),
+    play: token => splits(token, ['auto_tie_breaker: 1'], 4, [split([1, 4], [2, 3])], [4]),
   },
   {
     name: 'auto_tie_breaker, four nodes, two splits: two parts act',
     always: true,
-    play: token =>
-      splits(token, ['auto_tie_breaker: 1'], 4, [
-        [[1], [2, 3, 4]],
-        [
-          [1, 4],
-          [2, 3],
-        ],
-      ]),
+    play: token => splits(token, ['auto_tie_breaker: 1'], 4, [split([1], [2, 3, 4]), split([1, 4], [2, 3])]),
   },
   {
     name: 'auto_tie_breaker with a list, boot of the fourth into a half: both halves act',
     always: true,
-    play: token =>
-      splits(
-        token,
-        listed,
-        4,
-        [
-          [
-            [1, 2],
-            [3, 4],
-          ],
-        ],
-        [4],
-      ),
+    play: token => splits(token, listed, 4, [split([1, 2], [3, 4])], [4]),
   },
   {
     name: 'wait_for_all and auto_tie_breaker with a list, four nodes, two splits: both halves act',
     always: false,
-    play: token =>
-      splits(token, ['wait_for_all: 1', ...listed], 4, [
-        [[1, 3, 4], [2]],
-        [
-          [1, 4],
-          [2, 3],
-        ],
-      ]),
+    play: token => splits(token, ['wait_for_all: 1', ...listed], 4, [split([1, 3, 4], [2]), split([1, 4], [2, 3])]),
   },
   {
     name: 'last_man_standing, four nodes, two splits: both halves act',
     always: true,
-    play: token =>
-      splits(token, standing, 4, [
-        [[1, 3, 4], [2]],
-        [
-          [1, 2],
-          [3, 4],
-        ],
-      ]),
+    play: token => splits(token, standing, 4, [split([1, 3, 4], [2]), split([1, 2], [3, 4])]),
   },
   {
     name: 'wait_for_all and last_man_standing, four nodes, two splits: both halves act',
     always: false,
-    play: token =>
-      splits(token, ['wait_for_all: 1', ...standing], 4, [
-        [[1, 3, 4], [2]],
-        [
-          [1, 2],
-          [3, 4],
-        ],
-      ]),
+    play: token => splits(token, ['wait_for_all: 1', ...standing], 4, [split([1, 3, 4], [2]), split([1, 2], [3, 4])]),
   },
   {
     name: 'last_man_standing, four nodes of which one dies: the others count anew at different times',
     always: false,
-    play: token => windowsEnd(token),
+    play: windowsEnd,
   },
   {
     name: 'last_man_standing, three nodes, a window that ends as a new view comes: both parts act',
     always: false,
-    play: token => windowInNewView(token),
+    play: windowInNewView,
   },
   {
     name: 'wait_for_all, auto_tie_breaker and last_man_standing, one of three nodes dies, a split, it comes back: both parts act',
     always: true,
-    play: token => twoLastMenStanding(token),
+    play: twoLastMenStanding,
   },
   {
     name: 'expected_votes_tracking: the six votes to expect of five nodes are not heard, and three act',
     always: true,
-    play: token => expectedVotesIgnored(token),
+    play: expectedVotesIgnored,
   },
   {
     name: 'an end to wait_for_all, one of three nodes alone that acts with one vote expected: three are again, and it stops',
     always: true,
-    play: token => cancelWaitResetsVotes(token),
+    play: cancelWaitResetsVotes,
   },
   ...downscaleFindings,
   {
     name: 'wait_for_all with auto_tie_breaker, three nodes, two splits: both parts act, or one view disagrees',
     always: false,
     play: token =>
-      splits(token, ['wait_for_all: 1', 'auto_tie_breaker: 1'], 3, [
-        [[1, 3], [2]],
-        [[1], [2, 3]],
-      ]),
+      splits(token, ['wait_for_all: 1', 'auto_tie_breaker: 1'], 3, [split([1, 3], [2]), split([1], [2, 3])]),
   },
   {
     name: 'wait_for_all with auto_tie_breaker, five nodes, two splits: both parts act, or one view disagrees',
     always: false,
     play: token =>
-      splits(token, ['wait_for_all: 1', 'auto_tie_breaker: 1'], 5, [
-        [[1, 2, 3, 4], [5]],
-        [
-          [1, 2],
-          [3, 4, 5],
-        ],
-      ]),
+      splits(token, ['wait_for_all: 1', 'auto_tie_breaker: 1'], 5, [split([1, 2, 3, 4], [5]), split([1, 2], [3, 4, 5])]),
   },
   {
     name: 'wait_for_all, three nodes, two splits: one view disagrees',
     always: false,
-    play: token =>
-      splits(token, ['wait_for_all: 1'], 3, [
-        [[1, 3], [2]],
-        [[1, 2], [3]],
-      ]),
+    play: token => splits(token, ['wait_for_all: 1'], 3, [split([1, 3], [2]), split([1, 2], [3])]),
   },
   {
     name: 'a quorum device with one vote, three nodes of which one comes late: two act without it, one with it',
     always: true,
-    play: token => oddWithDevice(token),
+    play: oddWithDevice,
   },
   {
     name: 'a quorum device that one of two nodes does not reach: the view disagrees',
     always: true,
-    play: token => unreachedDevice(token),
+    play: unreachedDevice,
   },
   {
     name: 'wait_for_all with a quorum device, four nodes of which one was never there: with the device three act',
     always: true,
-    play: token => deviceForAbsent(token),
+    play: deviceForAbsent,
   },
   {
     name: 'the same device and four nodes, all have met, one comes back while another is away: it acts, and its view does not',
     always: true,
-    play: token => deviceForAway(token),
+    play: deviceForAway,
   },
   {
     name: 'wait_for_all with a quorum device, one of two nodes acts with it, the device is lost, the other boots: the view disagrees',
     always: false,
-    play: token => deviceLost(token),
+    play: deviceLost,
   },
   {
     name: 'wait_for_all with a quorum device, four nodes of which three boot, two of them no longer reach it: one of these acts, one does not',
     always: false,
-    play: token => deviceUnreachedTwice(token),
+    play: deviceUnreachedTwice,
   },
   {
     name: 'a quorum device without a vote, three nodes that all have met, one comes back while another is away: it acts, and its view does not',
     always: true,
-    play: token => deviceForgotten(token),
+    play: deviceForgotten,
   },
 ]
 
