@@ -58,7 +58,8 @@ export async function controlSocketClient(node: number, socket: string, group: s
   const client: GroupClient = await connectGroup({ socket, onEvent: event => told.push(formatEvent(event)) })
   await client.join(group)
   return {
-    node, told,
+    node,
+    told,
     send: body => {
       client.send(body).catch(error => told.push(`could not send: ${error.message}`))
     },

@@ -6,7 +6,7 @@ import { ask, controlPath } from '../../src/runtime/control/control.ts'
 import type { QuorumAnswer } from '../../src/runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../../src/runtime/groups/quorum-info.ts'
 import type { Json } from '../../src/trace/values.ts'
-import { type RecordingClient, controlSocketClient, libcpgClient } from './group-clients.ts'
+import { controlSocketClient, libcpgClient, type RecordingClient } from './group-clients.ts'
 import { nsenterArgs } from './namespaces.ts'
 import type { Network } from './network.ts'
 
@@ -265,8 +265,14 @@ export class MusterMember extends Process implements Member {
       if (status.ring === undefined) return undefined
       const { ring, quorate, expectedVotes, highestExpected, totalVotes, quorum, flags } = status
       return {
-        members: status.members.map(one => one.node), ring, quorate, expected: expectedVotes,
-        highest: highestExpected, total: totalVotes, quorum, flags: flags.join(' '),
+        members: status.members.map(one => one.node),
+        ring,
+        quorate,
+        expected: expectedVotes,
+        highest: highestExpected,
+        total: totalVotes,
+        quorum,
+        flags: flags.join(' '),
       }
     } catch {
       return undefined
@@ -332,9 +338,13 @@ function readQuorumtool(text: string): Seen | undefined {
   return {
     // A quorum device has a line as node 0.
     members: [...list.matchAll(/^\s+(\d+)\s+\d+\s/gm)].map(one => Number(one[1])).filter(node => node > 0),
-    ring, quorate: field('Quorate') === 'Yes', expected: Number(field('Expected votes')),
-    total: Number(field('Total votes')), quorum: Number(field('Quorum')),
-    highest: Number(field('Highest expected')), flags: /^Flags:[ \t]*(.*?)[ \t]*$/m.exec(text)?.[1] ?? '',
+    ring,
+    quorate: field('Quorate') === 'Yes',
+    expected: Number(field('Expected votes')),
+    total: Number(field('Total votes')),
+    quorum: Number(field('Quorum')),
+    highest: Number(field('Highest expected')),
+    flags: /^Flags:[ \t]*(.*?)[ \t]*$/m.exec(text)?.[1] ?? '',
   }
 }
 

@@ -36,7 +36,10 @@ export async function benchCluster(options: Pick<SimOptions, 'observe' | 'record
   const evs = stack.machines.find(one => one.name === 'Evs')
   if (!evs) throw new Error('no ring')
   const sim = createSim({
-    nodes, seed: 1, codec: evsCodec(evs), ...options,
+    nodes,
+    seed: 1,
+    codec: evsCodec(evs),
+    ...options,
     world: { kind: 'links', links: { least: 0.1, most: 0.1, loss: 0, duplicate: 0, capacity: 100_000, service: 0 } },
   })
   for (const { self } of nodes) sim.start(self)

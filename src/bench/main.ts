@@ -28,7 +28,11 @@ import { benchTools } from './tools.ts'
 
 /** The benchmarks of `npm run bench -- NAME…`. Only figures from one run on one machine are comparable. */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
-  language, explorer: () => benchExplorer(text => void process.stdout.write(`${text}\n`)), reducers, codec, captures,
+  language,
+  explorer: () => benchExplorer(text => void process.stdout.write(`${text}\n`)),
+  reducers,
+  codec,
+  captures,
   'cluster-simulation': () => benchClusterSimulation(line),
   delivery: () => benchDelivery(line),
   examples: async () => benchExamples(text => void process.stdout.write(`${text}\n`)),

@@ -142,7 +142,9 @@ describe('the daemon of a quorum device', () => {
     expect(await device('master-wins', { allowed: true })).toEqual({ result: 'Ok' })
     await until(async () => (await asked(2)).members[0]?.device?.castsVote === true)
     expect(await asked(1)).toMatchObject({
-      totalVotes: 3, flags: ['Quorate', 'Qdevice'], device: { name: 'Qdevice', votes: 1 },
+      totalVotes: 3,
+      flags: ['Quorate', 'Qdevice'],
+      device: { name: 'Qdevice', votes: 1 },
       members: [{ node: 1, device: { alive: true, castsVote: true, masterWins: true } }, { node: 2 }],
     })
     expect((await quorum(1)).stdout).toContain('         1          1     A,V,MW n1 (local)\n')

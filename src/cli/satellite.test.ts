@@ -23,7 +23,11 @@ async function statusOfRun(folder: string, resources: boolean): Promise<Status> 
   if ('refused' in made) throw new Error(made.refused.join('; '))
   const satellites = new Map([[101, { id: 101, address: '127.0.0.1', port: 0, parents: [], line: 1 }]])
   const live = await startSatellite({
-    node: made.node, parent: await parentMachine(resources), folder, seed: 1, log: () => undefined,
+    node: made.node,
+    parent: await parentMachine(resources),
+    folder,
+    seed: 1,
+    log: () => undefined,
     listing: {
       file: { file: 'list', key: 'key', ring: [], satellites, capacities: new Map() },
       key: authkey(new Uint8Array(32).fill(1)),

@@ -49,7 +49,9 @@ export async function run(options: SatelliteOptions): Promise<number> {
   const log = logger(id, `satellite ${id}`, options.json === true)
   try {
     const live = await startSatellite({
-      node: made.node, parent: await parentMachine(options.resources), log,
+      node: made.node,
+      parent: await parentMachine(options.resources),
+      log,
       listing: { ...first, ...withKey(first.file) },
       reread: async () => {
         const next = await read(options.config)

@@ -49,7 +49,11 @@ function requestOf(action: string, [one = '', two = '']: readonly string[], repo
   return { do: 'satellites-move', satellite: idOf(one, report.satellites, 'satellite'), parent: parent(two) }
 }
 
-function idOf(operand: string, rows: readonly { readonly node: number; readonly name?: string }[], what: string): number {
+function idOf(
+  operand: string,
+  rows: readonly { readonly node: number; readonly name?: string }[],
+  what: string,
+): number {
   const found = rows.find(({ node }) => String(node) === operand) ?? rows.find(({ name }) => name === operand)
   if (found) return found.node
   throw new Misuse(`there is no ${what} with the name or nodeid ${operand}; muster satellites list shows them`)

@@ -48,7 +48,9 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
     const plain = recordings.find(isPlainTrace)
     if (plain !== undefined)
       return refuse(`${nameOf(plain)} is a plain trace, which cannot be drawn: check it with muster conform`)
-    const logs = recordings.map(logFileOf).every(({ file, node }) => node !== undefined || recordingKind(file) === 'log')
+    const logs = recordings
+      .map(logFileOf)
+      .every(({ file, node }) => node !== undefined || recordingKind(file) === 'log')
     const sources = { files: given.filter(one => !recordings.includes(one)), reports: [] }
     return logs
       ? await showLogs(recordings, drawn, { title, nameOf, gaps: [], sources })

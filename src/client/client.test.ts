@@ -36,7 +36,12 @@ async function startNodes(name: 'plain' | 'traced'): Promise<Live[]> {
     const made = configureFromConf(here, corosync, self)
     if ('refused' in made) throw new Error(made.refused.join())
     return startLive({
-      node: made.node, addresses, port, blockUnlisted, folder: path.join(folder, `${name}${self}`), seed: self,
+      node: made.node,
+      addresses,
+      port,
+      blockUnlisted,
+      folder: path.join(folder, `${name}${self}`),
+      seed: self,
       ...(name === 'traced' && { trace: traceOf(self) }),
       log: () => undefined,
     })
@@ -154,7 +159,11 @@ describe('clients of process groups on three nodes', () => {
     await until(() => a.said().length === 2 && b.said().length === 2)
     expect(a.said()).toEqual(['[1:1] -[] +[1:1 join]', '1:1 x'])
     expect(b.events.find(event => event.event === 'deliver')).toEqual({
-      event: 'deliver', group: 'zwei · 二', node: 1, pid: 2, body: Uint8Array.from(bytes('y')),
+      event: 'deliver',
+      group: 'zwei · 二',
+      node: 1,
+      pid: 2,
+      body: Uint8Array.from(bytes('y')),
     })
   })
 

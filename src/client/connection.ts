@@ -232,5 +232,7 @@ function refusal({ result, error }: Answer): GroupError {
 /** Decodes the body of an event if it arrived as base64. */
 export function withBytes(parsed: { readonly body?: string | Uint8Array }): object {
   // The result is not a Buffer, whose `slice` would not copy.
-  return typeof parsed.body !== 'string' ? parsed : { ...parsed, body: new Uint8Array(Buffer.from(parsed.body, 'base64')) }
+  return typeof parsed.body !== 'string'
+    ? parsed
+    : { ...parsed, body: new Uint8Array(Buffer.from(parsed.body, 'base64')) }
 }

@@ -64,7 +64,13 @@ async function cluster(
   const traces = list.map((_, i) => `${home(i + 1)}.jsonl`)
   const nodes = traces.map((trace, i) =>
     nodeProcess({
-      id: i + 1, cli, config, folder: home(i + 1), trace, seed: 7 + i, log: () => undefined,
+      id: i + 1,
+      cli,
+      config,
+      folder: home(i + 1),
+      trace,
+      seed: 7 + i,
+      log: () => undefined,
       more: taking.includes(i + 1) ? ['--views', 'db', ...more] : [],
     }),
   )
@@ -155,7 +161,10 @@ describe('a group with views on three nodes', () => {
     await b.client.send(bytes('to two'))
     await until(() => heard(a).at(-1) === '2 to two')
     expect((await statusOf(run, 3)).views).toMatchObject({
-      group: 'db', phase: 'blocked', reason: 'no-quorum', standing: 'active',
+      group: 'db',
+      phase: 'blocked',
+      reason: 'no-quorum',
+      standing: 'active',
       view: { ...together, members: [1, 2, 3] },
       reports: [{ node: 3, standing: 'active', view: together }],
     })
@@ -166,7 +175,8 @@ describe('a group with views on three nodes', () => {
     await heal(run)
     await until(() => lastOf(c)?.event === 'unsent')
     expect(last(c, 'evicted')).toMatchObject({
-      reason: 'behind', by: { lineage: apart.lineage, generation: apart.generation + 1 },
+      reason: 'behind',
+      by: { lineage: apart.lineage, generation: apart.generation + 1 },
       members: [{ node: 1 }, { node: 2 }],
     })
     expect(last(c, 'unsent')).toEqual({ event: 'unsent', count: 1 })
@@ -309,7 +319,9 @@ describe('a group with views on three nodes', () => {
     const example = /```js\n(import \{ connectViews \}[\s\S]*?)```/.exec(page)?.[1] ?? ''
     const env = { ...process.env, MUSTER_SOCKET: controlPath(run.home(1)) }
     const shown = spawnSync(process.execPath, ['--input-type=module', '-e', example], {
-      cwd: root, env, encoding: 'utf8',
+      cwd: root,
+      env,
+      encoding: 'utf8',
     })
     expect([shown.stderr, shown.stdout]).toEqual(['', expect.stringMatching(/^view \d+ of 1\nstate x=1\n$/)])
   })

@@ -5,7 +5,9 @@ import { a, addresses, arbitrator, b, Members, type Program, times } from './mem
 import type { Checks, Scenario } from './scenario.ts'
 
 /** The same commands go to three boothd and to three members of Muster; output and exit codes must agree. */
-function compared(session: (members: Members, transcribe: Transcribe, program: Program) => Promise<void>): Scenario['play'] {
+function compared(
+  session: (members: Members, transcribe: Transcribe, program: Program) => Promise<void>,
+): Scenario['play'] {
   const transcript = (checks: Checks, folder: string, program: Program): Promise<string[]> =>
     Members.with(checks, path.join(folder, program), async members => {
       const lines: string[] = []
@@ -53,7 +55,8 @@ function booth(authfile: string | null): Scenario['play'] {
     compared(async (members, transcribe, program) => {
       members.configure(`ticket = "shop"\n${times}ticket = "mail"\n${times}`, authfile)
       await startAll(members, program)
-      for (const line of ['booth list', 'booth grant none', 'booth revoke shop', 'booth grant -C shop']) await transcribe(line)
+      for (const line of ['booth list', 'booth grant none', 'booth revoke shop', 'booth grant -C shop'])
+        await transcribe(line)
       await members.ownedBy(a)
       for (const member of addresses) {
         await knownAt(checks, members, member, /shop, leader: 127/)

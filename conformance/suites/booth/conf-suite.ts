@@ -5,7 +5,9 @@ import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 
 /** The host names and key files of the machine on which boothd's verdicts were recorded. */
 const hosts: Readonly<Record<string, string>> = {
-  'site-a': '127.0.0.11', 'site-b': '127.0.0.12', 'arb-c': '127.0.0.13',
+  'site-a': '127.0.0.11',
+  'site-b': '127.0.0.12',
+  'arb-c': '127.0.0.13',
   localhost: '127.0.0.1',
 }
 const keySize = (key: string) => (key.endsWith('none.key') ? 'missing' : key.endsWith('short.key') ? 3 : 32)

@@ -15,8 +15,12 @@ const suite = 'tickets-live'
 const programs = ['boothd', 'setpriv', 'gcc', 'openssl', 'tcpdump', 'nft', 'corosync', 'pacemakerd']
 /** The longest first. */
 const scenarios: Readonly<Record<string, Scenario>> = {
-  ...replicationScenarios, migration, ...robustnessScenarios,
-  ...mixedScenarios, ...clientScenarios, failover_time: failoverTime,
+  ...replicationScenarios,
+  migration,
+  ...robustnessScenarios,
+  ...mixedScenarios,
+  ...clientScenarios,
+  failover_time: failoverTime,
 }
 
 /** Members of Muster beside boothd, booth's clients and Pacemaker. MUSTER_TICKETS selects scenarios by name. */

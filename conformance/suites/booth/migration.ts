@@ -11,7 +11,9 @@ import type { Checks, Scenario } from './scenario.ts'
 const cli = [process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js')]
 const conf = '/var/lib/booth.conf'
 const cib = cibOf(0, {
-  devices: [], options: { 'stonith-enabled': false }, resources: [witness('shop'), witness('other')],
+  devices: [],
+  options: { 'stonith-enabled': false },
+  resources: [witness('shop'), witness('other')],
   constraints: ['<rsc_ticket id="t" rsc="shop" ticket="shop" loss-policy="stop"/>'],
 })
 

@@ -9,7 +9,7 @@ import { reportCapture } from '../../checker/captures/report.ts'
 import { explainCapture } from '../../checker/explain/explain.ts'
 import { totals } from '../../checker/explain/report.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
-import { captureFiles, checkThinned, checkMutants } from './suite.ts'
+import { captureFiles, checkMutants, checkThinned } from './suite.ts'
 
 /** An injected fault or an observed ring, at `t` seconds since 1970. */
 interface Event {
@@ -47,7 +47,10 @@ export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResul
   const trials = [...checkThinned(sources, laws), ...checkMutants(sources, laws, mutantCount)]
   // These captures are few and short, so some mutations apply to none of them.
   const applicable = trials.filter(({ failure }) => !failure?.startsWith('no capture has a place'))
-  const all = [...checked, ...applicable.map(({ name, failure }) => ({ name, lines: failure === undefined ? [] : [failure] }))]
+  const all = [
+    ...checked,
+    ...applicable.map(({ name, failure }) => ({ name, lines: failure === undefined ? [] : [failure] })),
+  ]
   const failures = all.filter(({ lines }) => lines.length > 0).map(({ name, lines }) => ({ name, lines }))
   return {
     suite,
@@ -80,7 +83,9 @@ function check({ name, bytes, keys, events }: Run, laws: WireLaws) {
     ...(judged.judgement === 'accepted' ? judged.notes : reportCapture({ file: name, ...judged }).split('\n')),
     ...(explained === packets ? [] : [`${explained} of ${packets} packets explained`]),
     ...(keys.length === 0 || asksForKey() ? [] : ['without the key it is not asked for']),
-    ...events.filter(one => !judged.knet || !timelineHas(judged.knet, one)).map(one => `not told: ${JSON.stringify(one)}`),
+    ...events
+      .filter(one => !judged.knet || !timelineHas(judged.knet, one))
+      .map(one => `not told: ${JSON.stringify(one)}`),
   ]
   return { name, lines, looks: judged.datagrams }
 }

@@ -4,7 +4,7 @@ import type { RingId } from '../../../src/formats/totem/bytes.ts'
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
 import type { CommitToken, EncapsulatedMcast, Mcast, OrfToken, Packet } from '../../../src/formats/totem/packet.ts'
 import { encodePayload } from '../../../src/formats/totem/payload.ts'
-import { at, firstCopies, type Mutated, type Recorded, sameRing, type Decoded } from './recorded.ts'
+import { at, type Decoded, firstCopies, type Mutated, type Recorded, sameRing } from './recorded.ts'
 
 /**
  * Makes a node send a new message before the recovery of its ring has ended. Either a recovered message of an old ring loses its
@@ -22,7 +22,8 @@ function unwrapped(recorded: Recorded, old: readonly Decoded<EncapsulatedMcast>[
   const { kind: _, old: inner, ...fields } = one.packet
   const payload = encodePacket({ ...fields, kind: 'Mcast', order: inner.order, payload: inner.payload })
   const result = [...datagrams]
-  for (const copy of packets) if (copy.bytes === one.bytes) result[copy.position] = { ...at(datagrams, copy.position), payload }
+  for (const copy of packets)
+    if (copy.bytes === one.bytes) result[copy.position] = { ...at(datagrams, copy.position), payload }
   const { ring, seq } = one.packet
   const reveals = ({ packet }: Decoded) =>
     (packet.kind === 'OrfToken' && sameRing(packet.ring, ring) && packet.seq >= seq) ||
@@ -67,7 +68,9 @@ function inserted(recorded: Recorded, random: Random): Mutated | undefined {
 }
 
 /** Finds pairs of consecutive tokens in the first four rotations of a ring whose commit token was captured. */
-function insertionPoints(recorded: Recorded): { readonly token: Decoded<OrfToken>; readonly next: Decoded<OrfToken> }[] {
+function insertionPoints(
+  recorded: Recorded,
+): { readonly token: Decoded<OrfToken>; readonly next: Decoded<OrfToken> }[] {
   const members = new Map<string, number>()
   const name = ({ rep, seq }: RingId) => `${rep}.${seq}`
   const commits: readonly Decoded<CommitToken>[] = firstCopies(recorded, 'CommitToken')

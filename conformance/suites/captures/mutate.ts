@@ -3,7 +3,7 @@ import type { Datagram } from '../../../src/formats/pcap.ts'
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
 import type { Join, Mcast, OrfToken, Packet } from '../../../src/formats/totem/packet.ts'
 import { plainInRecovery } from './mutate-recovery.ts'
-import { at, firstCopies, type Mutated, type Mutation, type Recorded, sameRing, type Decoded } from './recorded.ts'
+import { at, type Decoded, firstCopies, type Mutated, type Mutation, type Recorded, sameRing } from './recorded.ts'
 
 /** The mutations by name. Each injects one fault and changes nothing else, so that a single property has to detect it. */
 export const mutations: Readonly<Record<string, Mutation>> = {
@@ -17,11 +17,17 @@ export const mutations: Readonly<Record<string, Mutation>> = {
 }
 
 /** Replaces a packet and all its later copies. */
-function replaced({ datagrams, packets }: Recorded, { position, bytes }: Decoded, packet: Packet, shown = position): Mutated {
+function replaced(
+  { datagrams, packets }: Recorded,
+  { position, bytes }: Decoded,
+  packet: Packet,
+  shown = position,
+): Mutated {
   const payload = encodePacket(packet)
   const result = [...datagrams]
   for (const one of packets)
-    if (one.position >= position && one.bytes === bytes) result[one.position] = { ...at(datagrams, one.position), payload }
+    if (one.position >= position && one.bytes === bytes)
+      result[one.position] = { ...at(datagrams, one.position), payload }
   return { datagrams: result, changed: indexOf(datagrams, position), shown: indexOf(datagrams, shown) }
 }
 
@@ -87,7 +93,8 @@ function swapOrder(recorded: Recorded, random: Random): Mutated | undefined {
   }
   // The fault is visible once one destination has been sent both messages.
   const shown = packets.find(
-    one => one.bytes === second.bytes && at(datagrams, one.position).to.address === at(datagrams, first.position).to.address,
+    one =>
+      one.bytes === second.bytes && at(datagrams, one.position).to.address === at(datagrams, first.position).to.address,
   )
   return (
     shown && {

@@ -120,7 +120,13 @@ export const downscaleFindings: readonly Finding[] = [
       runSteps(
         token,
         { size: 7 },
-        [{ boot: [1, 3, 4] }, ...leavesAndComesBack(4), ...inTurn(5, 2), split([1, 2, 3], [4, 5, 6, 7]), ...inTurn(6, 7)],
+        [
+          { boot: [1, 3, 4] },
+          ...leavesAndComesBack(4),
+          ...inTurn(5, 2),
+          split([1, 2, 3], [4, 5, 6, 7]),
+          ...inTurn(6, 7),
+        ],
         quorateConflict,
       ),
   },

@@ -7,16 +7,16 @@ import { type Finding, on, type Played } from '../live/played.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { downscaleFindings } from './downscale.ts'
 import {
+  cancelWaitResetsVotes,
   deviceForAbsent,
   deviceForAway,
   deviceForgotten,
   deviceLost,
   deviceUnreachedTwice,
-  twoLastMenStanding,
+  expectedVotesIgnored,
   oddWithDevice,
   splits,
-  cancelWaitResetsVotes,
-  expectedVotesIgnored,
+  twoLastMenStanding,
   unreachedDevice,
   windowsEnd,
 } from './quorum.ts'
@@ -124,7 +124,10 @@ const all: readonly Finding[] = [
     name: 'wait_for_all with auto_tie_breaker, five nodes, two splits: both parts act, or one view disagrees',
     always: false,
     play: token =>
-      splits(token, ['wait_for_all: 1', 'auto_tie_breaker: 1'], 5, [split([1, 2, 3, 4], [5]), split([1, 2], [3, 4, 5])]),
+      splits(token, ['wait_for_all: 1', 'auto_tie_breaker: 1'], 5, [
+        split([1, 2, 3, 4], [5]),
+        split([1, 2], [3, 4, 5]),
+      ]),
   },
   {
     name: 'wait_for_all, three nodes, two splits: one view disagrees',
@@ -200,7 +203,11 @@ export async function findings(): Promise<SuiteResult> {
  * token to node 2 if `twice` is set. Then node 1 is isolated. Virtual synchrony requires that node 3 recovers the message from node 2,
  * since both come from the same ring.
  */
-function earlyRelease(token: number, twice: boolean, expected: { readonly 2: boolean; readonly 3: boolean }): Promise<Played> {
+function earlyRelease(
+  token: number,
+  twice: boolean,
+  expected: { readonly 2: boolean; readonly 3: boolean },
+): Promise<Played> {
   const ring = new Ring([1, 2, 3], [], { token })
   return on(ring, [1, 2, 3], async () => {
     await ring.settled()

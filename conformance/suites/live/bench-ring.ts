@@ -5,8 +5,8 @@ import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import type { MusterMember, RealMember } from '../../lab/members.ts'
-import { nsenterArgs, missingHere } from '../../lab/namespaces.ts'
-import { encrypted, type KnetSetup, plain, Ring, describeTransport } from '../../lab/ring.ts'
+import { missingHere, nsenterArgs } from '../../lab/namespaces.ts'
+import { describeTransport, encrypted, type KnetSetup, plain, Ring } from '../../lab/ring.ts'
 import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
 
 /**
@@ -109,7 +109,9 @@ async function measure(both: readonly Contender[], knet: KnetSetup | undefined):
       const medians = await byTurns(both, { senders, messages, bytes })
       for (const { kind, rate, costs } of medians) {
         const result = Number.isNaN(rate) ? `not all came in ${timeoutMs / 1000} s` : `${rate} deliveries/s`
-        process.stdout.write(`${label(kind, knet, what)} ${result.padEnd(26)} ${costs.join(', ')} us of CPU a message\n`)
+        process.stdout.write(
+          `${label(kind, knet, what)} ${result.padEnd(26)} ${costs.join(', ')} us of CPU a message\n`,
+        )
       }
       rates.set(
         what,
@@ -154,7 +156,11 @@ async function timed({ kind, counters, pids }: Contender, { senders, messages, b
   const all = Promise.all(counters.map(one => one.ask(`receive:${total}`)))
   const done = await Promise.race([all, new Promise<'late'>(resolve => setTimeout(resolve, timeoutMs, 'late').unref())])
   const rate = done === 'late' ? Number.NaN : Math.round((1000 * total) / (performance.now() - began))
-  return { kind, rate, costs: cpuSeconds(pids).map((now, i) => (((now - (cpu[i] as number)) / total) * 1e6).toFixed(0)) }
+  return {
+    kind,
+    rate,
+    costs: cpuSeconds(pids).map((now, i) => (((now - (cpu[i] as number)) / total) * 1e6).toFixed(0)),
+  }
 }
 
 const label = (kind: Kind, knet: KnetSetup | undefined, what: string) =>

@@ -50,7 +50,8 @@ function differences(clients: readonly RecordingClient[], members: number): stri
       if (other) found.push(...firstDifference(between, other, { node, told: lines }))
       else seen.set(between, { node, told: lines })
     }
-  for (const [i, one] of logs.entries()) for (const other of logs.slice(i + 1)) found.push(...orderInversions(one, other))
+  for (const [i, one] of logs.entries())
+    for (const other of logs.slice(i + 1)) found.push(...orderInversions(one, other))
   return found
 }
 
@@ -106,7 +107,8 @@ async function close(clients: readonly RecordingClient[]): Promise<void> {
   await Promise.all(clients.map(one => one.close()))
 }
 
-const deliveredCount = (one: RecordingClient, tag: string) => one.told.filter(line => line.includes(` says ${tag}`)).length
+const deliveredCount = (one: RecordingClient, tag: string) =>
+  one.told.filter(line => line.includes(` says ${tag}`)).length
 
 /** Waits until `shows` holds for every client. Returns the clients for which it does not, and the differences between the logs. */
 async function awaitAndCompare(
@@ -126,12 +128,22 @@ export async function ordered(ring: Ring, all: readonly number[], going: readonl
   try {
     if (!(await until(() => clients.every(one => membersOf(one) === all.length)))) return ['they never came together']
     await sendNumbered(clients, 'hello', 60)
-    const numbered = await awaitAndCompare(clients, all.length, 'all that was said', one => deliveredCount(one, 'hello') === 60 * all.length)
+    const numbered = await awaitAndCompare(
+      clients,
+      all.length,
+      'all that was said',
+      one => deliveredCount(one, 'hello') === 60 * all.length,
+    )
     if (numbered.length > 0) return numbered
     // libcpg sends a message of this size in fragments.
     const libcpg = clients.find(one => ring.of(one.node).real)
     libcpg?.send(Buffer.from('fragments '.repeat(250_000)))
-    const whole = await awaitAndCompare(clients, all.length, 'what came in fragments', one => deliveredCount(one, 'fragments') === 1)
+    const whole = await awaitAndCompare(
+      clients,
+      all.length,
+      'what came in fragments',
+      one => deliveredCount(one, 'fragments') === 1,
+    )
     if (whole.length > 0) return whole
     const leaving = clients.filter(one => going.includes(one.node))
     const rest = clients.filter(one => !going.includes(one.node))
@@ -224,7 +236,9 @@ export async function undisturbed(
     const sending = setInterval(round, 100)
     const found = await act().finally(() => clearInterval(sending))
     for (let i = 0; i < 10; i++) round()
-    found.push(...(await awaitAndCompare(clients, all.length, 'all that was said', one => deliveredCount(one, 'on') === sent)))
+    found.push(
+      ...(await awaitAndCompare(clients, all.length, 'all that was said', one => deliveredCount(one, 'on') === sent)),
+    )
     const after = await ringNow()
     return after === before ? found : [...found, `ring ${before} gave way to ${after}`]
   } finally {

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
 import { missingHere } from '../../lab/namespaces.ts'
-import { Ring, type RingOptions, describeTransport } from '../../lab/ring.ts'
+import { describeTransport, Ring, type RingOptions } from '../../lab/ring.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { apart, nodeDies, ordered } from './groups.ts'
 import { viewGroup, viewsEvict, viewsOutlive } from './views.ts'
@@ -73,7 +73,8 @@ async function expectsFewer(ring: Ring, { all, real, muster }: Roles): Promise<s
   await pause(500)
   const lowered = await ring.settled()
   const seen = await ring.of(all.find(node => !ring.of(node).real && node !== muster) ?? real).see()
-  const propagated = seen?.expected === all.length - 1 ? [] : [`${seen?.expected} votes are expected, not ${all.length - 1}`]
+  const propagated =
+    seen?.expected === all.length - 1 ? [] : [`${seen?.expected} votes are expected, not ${all.length - 1}`]
   ring.of(muster).start()
   return [...found, ...refused, ...taken, ...lowered, ...propagated, ...(await ring.settled())]
 }
@@ -178,7 +179,10 @@ async function playRing(plan: Plan) {
   const ring = new Ring(real, muster, { ...options, views: viewGroup })
   const all = [...real, ...muster].sort((a, b) => a - b)
   const roles: Roles = {
-    all, real: real.at(-1) as number, muster: muster.at(-1) as number, musters: muster,
+    all,
+    real: real.at(-1) as number,
+    muster: muster.at(-1) as number,
+    musters: muster,
     first: all[0] as number,
   }
   let played = 0
@@ -186,7 +190,8 @@ async function playRing(plan: Plan) {
     played++
     const found = [...lines, ...ring.complaints(new Set(all))]
     if (found.length > 0) failures.push({ name: name(scenario), lines: found.slice(0, 12) })
-    if (process.env.MUSTER_VERBOSE) process.stderr.write(`${found.length > 0 ? 'DIFFERS' : 'ok     '} ${name(scenario)}\n`)
+    if (process.env.MUSTER_VERBOSE)
+      process.stderr.write(`${found.length > 0 ? 'DIFFERS' : 'ok     '} ${name(scenario)}\n`)
     return found.length === 0
   }
   try {

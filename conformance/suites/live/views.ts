@@ -87,10 +87,13 @@ function differences(clients: readonly ViewMember[]): string[] {
 
 /** Waits until each client has received `count` messages with this tag, its own included, and returns those that have not. */
 async function receivedAll(clients: readonly ViewMember[], tag: string, count: number): Promise<string[]> {
-  const received = (one: ViewMember) => [...byView(one).values()].flat().filter(text => text.includes(` ${tag} `)).length
+  const received = (one: ViewMember) =>
+    [...byView(one).values()].flat().filter(text => text.includes(` ${tag} `)).length
   const end = Date.now() + timeoutMs
   while (Date.now() < end && clients.some(one => received(one) < count)) await pause(20)
-  return clients.filter(one => received(one) !== count).map(one => `node ${one.node} heard ${received(one)} of ${count}`)
+  return clients
+    .filter(one => received(one) !== count)
+    .map(one => `node ${one.node} heard ${received(one)} of ${count}`)
 }
 
 async function close(clients: readonly ViewMember[]): Promise<void> {

@@ -28,7 +28,7 @@ import {
 } from '../../checker/logs/testing/logs.ts'
 import { mutations } from './mutate.ts'
 import { asNodeLogs, asSyslog, textOf } from './recorded.ts'
-import { type Run, checkMutants } from './suite.ts'
+import { checkMutants, type Run } from './suite.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-logs-'))
 let laws: AnyMachine

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { Random } from '../../../src/core/random.ts'
-import { changed, listIn, type Mutated, type Recorded, type NodeLine, linesMatching } from './recorded.ts'
+import { changed, linesMatching, listIn, type Mutated, type NodeLine, type Recorded } from './recorded.ts'
 
 /** A `previous ringid` line of a commit token. `ring` identifies the new ring and the member that the line describes. */
 interface OfRing {

@@ -1,7 +1,15 @@
 import type { Random } from '../../../src/core/random.ts'
 import { readRing, ringName } from '../../../src/runtime/ring/ring-name.ts'
 import { conflictingCommit, otherMembers } from './mutate-rings.ts'
-import { changed, listIn, type Mutated, type Mutation, type Recorded, type NodeLine, linesMatching } from './recorded.ts'
+import {
+  changed,
+  linesMatching,
+  listIn,
+  type Mutated,
+  type Mutation,
+  type NodeLine,
+  type Recorded,
+} from './recorded.ts'
 
 /** A mutation; `coarse` is set if its fault is also detectable in a log without `debug`. */
 interface Kind {
@@ -89,7 +97,10 @@ function memberLeftOut(recorded: Recorded, random: Random): Mutated | undefined 
   const made = replaced(recorded, one, without(one.said, id))
   if (linesMatching(recorded, /^position \[/).length > 0) return made
   // Without the commit token, only a later line can reveal the fault: the list of joined nodes, or the new membership.
-  const [joined, formed] = [nextOf(linesMatching(recorded, /^Sync joined/), one), nextOf(linesMatching(recorded, formedLine), one)]
+  const [joined, formed] = [
+    nextOf(linesMatching(recorded, /^Sync joined/), one),
+    nextOf(linesMatching(recorded, formedLine), one),
+  ]
   const shown = [joined, formed].flatMap(entry => (entry ? [{ node: entry.node, line: entry.line + 1 }] : []))
   return { ...made, shown }
 }
@@ -204,6 +215,7 @@ function startsOver(recorded: Recorded, random: Random): Mutated | undefined {
     all.filter(entry => lastOf(all, entry)),
   )
   return (
-    one && replaced(recorded, one, `Created or loaded sequence id ${ringName({ rep: one.node, seq: 1 })} for this ring.`)
+    one &&
+    replaced(recorded, one, `Created or loaded sequence id ${ringName({ rep: one.node, seq: 1 })} for this ring.`)
   )
 }

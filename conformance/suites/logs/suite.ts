@@ -9,7 +9,16 @@ import { loadSpecs } from '../../../src/specs/load.ts'
 import { judgeLogs, type LogJudgement, logLawsOf } from '../../checker/logs/judge.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { mutations } from './mutate.ts'
-import { asNodeLogs, asSyslog, changed, type Mutated, type Recorded, textOf, linesMatching, withoutDebug } from './recorded.ts'
+import {
+  asNodeLogs,
+  asSyslog,
+  changed,
+  linesMatching,
+  type Mutated,
+  type Recorded,
+  textOf,
+  withoutDebug,
+} from './recorded.ts'
 
 const mutants = 216
 const seed = 1

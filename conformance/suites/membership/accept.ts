@@ -129,7 +129,8 @@ function messageViolation(history: History, periods: readonly Period[]): string 
         continue
       }
       const i = ringIndex.get(ring)
-      if (i === undefined || i < (ringIndex.get(at) ?? 0)) return `${message} is heard in ring ${ring}, where it was not said`
+      if (i === undefined || i < (ringIndex.get(at) ?? 0))
+        return `${message} is heard in ring ${ring}, where it was not said`
       if (i < last) return `${message} is heard before what was said before it`
       if (open.length > 0) return `${message} is heard, and ${open[0]}, said before it, never was`
       last = i

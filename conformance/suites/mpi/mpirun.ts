@@ -26,7 +26,10 @@ export function missingForMpi(): string | undefined {
 }
 
 /** Runs `muster` on this machine, with more ranks than processors if necessary. */
-export function muster(args: readonly string[], { ranks, before = [], underWay }: LaunchOptions = {}): Promise<RunResult> {
+export function muster(
+  args: readonly string[],
+  { ranks, before = [], underWay }: LaunchOptions = {},
+): Promise<RunResult> {
   const main = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const mpirun = ['mpirun', '--allow-run-as-root', '--oversubscribe', '--bind-to', 'none', '-n', `${ranks}`]
   const [command, ...rest] = [...(ranks ? mpirun : []), ...before, process.execPath, main, ...args]

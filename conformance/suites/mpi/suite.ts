@@ -92,7 +92,9 @@ export async function mpi(): Promise<SuiteResult> {
   const all = Object.entries({ ...scenarios, ...(process.env.MUSTER_NIGHTLY && nightly) })
   const failures: { name: string; lines: string[] }[] = []
   for (const [name, scenario] of all)
-    await scenario(folder).catch((error: Error) => failures.push({ name, lines: (missing ?? error.message).split('\n') }))
+    await scenario(folder).catch((error: Error) =>
+      failures.push({ name, lines: (missing ?? error.message).split('\n') }),
+    )
   rmSync(folder, { recursive: true })
   return { suite, matched: all.length - failures.length, played: all.length, looks: all.length, failures, leftOut: [] }
 }

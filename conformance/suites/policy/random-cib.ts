@@ -58,7 +58,11 @@ export class RandomCluster {
       tag('crm_config', {}, this.#options()),
       tag('nodes', {}, ...this.nodes.map(name => this.#node(name))),
       tag('resources', {}, device, ...this.#resources.map(resource => this.#resource(resource))),
-      tag('constraints', {}, ...this.#resources.flatMap((resource, at) => this.#constraints(resource, this.#resources.slice(0, at)))),
+      tag(
+        'constraints',
+        {},
+        ...this.#resources.flatMap((resource, at) => this.#constraints(resource, this.#resources.slice(0, at))),
+      ),
     ]
     const versions = { 'validate-with': 'pacemaker-3.7', epoch: 1, num_updates: 0, admin_epoch: 0 }
     const quorum = { 'have-quorum': !this.#random.chance(0.07), 'dc-uuid': 'n1' }
@@ -104,7 +108,9 @@ export class RandomCluster {
   }
 
   #node(name: string): string {
-    const promotable = this.#resources.filter(resource => resource.sort === 'promotable').flatMap(resource => resource.primitives)
+    const promotable = this.#resources
+      .filter(resource => resource.sort === 'promotable')
+      .flatMap(resource => resource.primitives)
     const promotionScores = Object.fromEntries(promotable.map(id => [`master-${id}`, this.#random.between(1, 1000)]))
     const modes = { standby: this.#maybe(0.1, true), maintenance: this.#ifRecent(0.03, true) }
     return tag(
@@ -204,7 +210,8 @@ export class RandomCluster {
 
   #colocation(dependent: Resource, primary: Resource): string {
     if (!this.#recent && (dependent.sort !== 'primitive' || primary.sort !== 'primitive')) return ''
-    const role = ({ sort }: Resource) => this.#maybe(sort === 'promotable' ? 0.6 : 0, 'Promoted', 'Promoted', 'Unpromoted')
+    const role = ({ sort }: Resource) =>
+      this.#maybe(sort === 'promotable' ? 0.6 : 0, 'Promoted', 'Promoted', 'Unpromoted')
     return tag('rsc_colocation', {
       id: `${dependent.id}-with-${primary.id}`,
       rsc: this.#partOf(dependent),

@@ -35,7 +35,8 @@ const scenarios: readonly Scenario[] = [
   {
     name: 'the server counts tokens wrongly',
     bug: [python, '+= 1', '+= 2'],
-    expected: /^rejected at 1\.jsonl:3:.*expected: send Grant\(attempt: 1, token: 1\).*found: +send Grant\(attempt: 1, token: 2\)/s,
+    expected:
+      /^rejected at 1\.jsonl:3:.*expected: send Grant\(attempt: 1, token: 1\).*found: +send Grant\(attempt: 1, token: 2\)/s,
   },
   {
     name: 'the Python client does not release',

@@ -6,9 +6,9 @@ import { rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
 import type { Seen } from '../quorum/scenario.ts'
-import { generateScenario } from './generate.ts'
 import { compare } from './compare.ts'
 import { formatComparison } from './format.ts'
+import { generateScenario } from './generate.ts'
 import { type Entry, streamOfLog } from './stream.ts'
 
 const { program } = await loadSpecs()
@@ -55,7 +55,15 @@ function recording(seen: Seen, given = streams()) {
 
 it('accepts a ring that behaves as the reducers do', () => {
   expect(compare(recording(quorate, streams(9)), machine)).toEqual({
-    looks: 11, turns: 2, late: 0, rings: 1, orderDependent: 0, exhaustive: 1, lateDependent: 0, unexplained: [], violations: [],
+    looks: 11,
+    turns: 2,
+    late: 0,
+    rings: 1,
+    orderDependent: 0,
+    exhaustive: 1,
+    lateDependent: 0,
+    unexplained: [],
+    violations: [],
   })
 })
 
@@ -68,7 +76,10 @@ it('reports the differing fields and the preceding steps', () => {
   const comparison = compare(recording({ ...quorate, quorate: false, flags: '' }, streams(9)), machine)
   expect(comparison.first?.rows.map(one => one.fields)).toEqual([['quorate', 'flags'], ['quorate', 'flags'], []])
   const steps = [{ kind: 'start', nodes: [1, 2] }] as const
-  const printed = formatComparison({ nodes: [1, 2, 3], muster: [], setup: { votes: new Map(), quorum: [] }, steps }, comparison)
+  const printed = formatComparison(
+    { nodes: [1, 2, 3], muster: [], setup: { votes: new Map(), quorum: [] }, steps },
+    comparison,
+  )
   expect(printed).toEqual([
     '3 nodes, all corosync; no options',
     '1. 1, 2 boot',

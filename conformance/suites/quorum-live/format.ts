@@ -1,6 +1,6 @@
 import type { Seen } from '../quorum/scenario.ts'
+import type { Comparison, Mismatch } from './compare.ts'
 import type { Scenario, Setup, Step } from './generate.ts'
-import type { Mismatch, Comparison } from './compare.ts'
 
 /** Describes a scenario up to and including a step, which is counted from 0. */
 export function formatScenario({ nodes, muster, setup, steps }: Scenario, upTo: number): string[] {

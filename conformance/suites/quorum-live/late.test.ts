@@ -7,7 +7,7 @@ import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
 import { thorough, usually } from '../../../src/testing/random.ts'
 import { votequorumNode } from '../quorum/play.ts'
-import { outcomesOf, outcomesWithTimers, promptOutcomesOf, outcomesWithServices } from './orders.ts'
+import { outcomesOf, outcomesWithServices, outcomesWithTimers, promptOutcomesOf } from './orders.ts'
 
 /**
  * In corosync, and in the models with `views` that check configurations, a member may send its nodeinfo after it has received those of
@@ -99,7 +99,10 @@ function take(member: Member, signal: Readonly<Record<string, unknown>> & { read
 type Outcomes = ReadonlySet<string>
 
 /** Runs the rounds. Before each ring forms, `ring` gets its possible outcomes under each of the four variants of `orders.ts`. */
-function play(one: Cluster, ring: (first: Outcomes, late: Outcomes, fired: Outcomes, serviced: Outcomes) => void): void {
+function play(
+  one: Cluster,
+  ring: (first: Outcomes, late: Outcomes, fired: Outcomes, serviced: Outcomes) => void,
+): void {
   const all = membersOf(one)
   for (const { boots, fires, places, size } of all ? one.rounds : []) {
     for (const [i, member] of (all ?? []).entries()) {
@@ -134,7 +137,8 @@ function formed(members: readonly Member[], order: readonly Member[]): void {
 }
 
 const lost = (first: ReadonlySet<string>, late: ReadonlySet<string>) => [...late].filter(outcome => !first.has(outcome))
-const disagree = (outcome: string) => new Set(outcome.split(' | ').map(one => /not quorate|quorate/.exec(one)?.[0])).size > 1
+const disagree = (outcome: string) =>
+  new Set(outcome.split(' | ').map(one => /not quorate|quorate/.exec(one)?.[0])).size > 1
 
 describe('sending nodeinfo late', () => {
   it.runIf(thorough)('has every outcome that sending first has', () => {

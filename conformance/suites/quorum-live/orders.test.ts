@@ -5,7 +5,7 @@ import { rec, setOf } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
 import { votequorumNode } from '../quorum/play.ts'
-import { type RingMember, outcomesOf } from './orders.ts'
+import { outcomesOf, type RingMember } from './orders.ts'
 
 const { program } = await loadSpecs()
 if (!program) throw new Error('the shipped specs have errors')
@@ -45,11 +45,14 @@ function form(all: Map<number, RingMember>, members: readonly number[]): void {
   for (const { from, payload } of sent) for (const id of members) take(id, { kind: 'Deliver', payload, from })
 }
 
-const ringMembers = (all: Map<number, RingMember>, members: readonly number[]) => members.map(id => all.get(id) as RingMember)
+const ringMembers = (all: Map<number, RingMember>, members: readonly number[]) =>
+  members.map(id => all.get(id) as RingMember)
 
 it('finds one outcome if the order of messages does not matter', () => {
   const outcomes = outcomesOf(ringMembers(three(''), [1, 2]))
-  expect([...(outcomes ?? [])]).toEqual(['1 quorate, 2 of 3 (3) votes, quorum 2 | 2 quorate, 2 of 3 (3) votes, quorum 2'])
+  expect([...(outcomes ?? [])]).toEqual([
+    '1 quorate, 2 of 3 (3) votes, quorum 2 | 2 quorate, 2 of 3 (3) votes, quorum 2',
+  ])
 })
 
 it('finds every outcome if the order matters: in one of two orders the members disagree on quorum', () => {

@@ -66,7 +66,9 @@ function explore(
   const known = new Set<string>()
   const turn = serviced ? turnOfService : speak
   let first: SearchState = {
-    states: begun.map(one => one.state), pending: begun.map(one => one.pending), awaitsTurn: begun.map(() => true),
+    states: begun.map(one => one.state),
+    pending: begun.map(one => one.pending),
+    awaitsTurn: begun.map(() => true),
   }
   for (const i of late ? [] : members.keys()) first = afterLocalStep(members, first, turn, i)
   const open = [first]
@@ -77,7 +79,8 @@ function explore(
     if (known.has(name)) continue
     known.add(name)
     if (known.size > limit) return undefined
-    if (pending.every(one => one.length === 0) && !awaitsTurn.includes(true)) outcomes.add(outcomeOf(members, states, serviced))
+    if (pending.every(one => one.length === 0) && !awaitsTurn.includes(true))
+      outcomes.add(outcomeOf(members, states, serviced))
     for (const [sender, [payload]] of pending.entries())
       if (payload !== undefined) open.push(afterDelivery(members, current, sender, payload))
     for (const [i, waits] of awaitsTurn.entries()) if (waits) open.push(afterLocalStep(members, current, turn, i))
@@ -101,7 +104,12 @@ const turnOfService = signalInput({ kind: 'Turn', service: votequorum })
 const activate = signalInput({ kind: 'Activate', service: votequorum })
 
 /** The state after member `i` takes its turn, or one of its timers fires. */
-function afterLocalStep(members: readonly RingMember[], { states, pending, awaitsTurn }: SearchState, input: Input, i: number): SearchState {
+function afterLocalStep(
+  members: readonly RingMember[],
+  { states, pending, awaitsTurn }: SearchState,
+  input: Input,
+  i: number,
+): SearchState {
   const made = step((members[i] as RingMember).node, states[i] as NodeState, input)
   const payloads = [...(pending[i] as readonly unknown[]), ...made.pending]
   return {
@@ -117,7 +125,12 @@ export function formatOutcome(node: Node, state: NodeState): string {
   return `${node.self} ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} (${highest}) votes, quorum ${quorum}`
 }
 
-function afterDelivery(members: readonly RingMember[], { states, pending, awaitsTurn }: SearchState, sender: number, payload: unknown): SearchState {
+function afterDelivery(
+  members: readonly RingMember[],
+  { states, pending, awaitsTurn }: SearchState,
+  sender: number,
+  payload: unknown,
+): SearchState {
   const from = (members[sender] as RingMember).node.self
   const deliver = signalInput({ kind: 'Deliver', payload: payload as Named, from })
   const made = states.map((state, i) => step((members[i] as RingMember).node, state, deliver))

@@ -8,7 +8,7 @@ import { see } from '../quorum/info.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import { votequorum } from '../quorum/replay-log.ts'
 import type { Seen } from '../quorum/scenario.ts'
-import { outcomesOf, outcomesWithTimers, promptOutcomesOf, formatOutcome } from './orders.ts'
+import { formatOutcome, outcomesOf, outcomesWithTimers, promptOutcomesOf } from './orders.ts'
 import { type Entry, formatPayload } from './stream.ts'
 
 /** The history of a cluster: the inputs of votequorum at each node, and corosync.conf over time. */
@@ -38,7 +38,9 @@ interface RunningNode {
   /** Whether it has received a peer's message on this ring, other than an initial nodeinfo. */
   received: boolean
   /** Its current ring: the members, its own state before the installation, the ring id (known from its turn on), and its outcome. */
-  ring: { readonly members: readonly NodeId[]; readonly atInstall: NodeState; name?: string; outcome?: string } | undefined
+  ring:
+    | { readonly members: readonly NodeId[]; readonly atInstall: NodeState; name?: string; outcome?: string }
+    | undefined
 }
 
 /**
@@ -234,7 +236,8 @@ export class Prediction {
         `which by the model said ${sent.map(one => formatPayload(one.payload)).join(' then ') || 'nothing more'}`,
     )
     const running = this.#alive.get(node)
-    if (running && payload !== 'a change') this.#signal(node, running, entry.at, rec({ kind: 'Deliver', payload, from }))
+    if (running && payload !== 'a change')
+      this.#signal(node, running, entry.at, rec({ kind: 'Deliver', payload, from }))
   }
 
   /** Records a node's outcome of its ring. Once all members have one, checks that the models allow the combination. */
@@ -243,7 +246,8 @@ export class Prediction {
     running.ring.outcome = formatOutcome(running.node, running.state)
     const { members, name } = running.ring
     const all = members.flatMap(one => this.#alive.get(one) ?? [])
-    if (all.length < members.length || all.some(({ ring }) => ring?.name !== name || ring?.outcome === undefined)) return
+    if (all.length < members.length || all.some(({ ring }) => ring?.name !== name || ring?.outcome === undefined))
+      return
     const atInstall = all.map(one => ({ node: one.modelNode, state: one.ring?.atInstall as NodeState }))
     const [prompt, late] = [promptOutcomesOf(atInstall), outcomesOf(atInstall)]
     const outcomes = late ?? prompt

@@ -8,7 +8,7 @@ import { type MusterMember, RealMember } from '../../lab/members.ts'
 import { encrypted, Ring, type Setup } from '../../lab/ring.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import type { Seen } from '../quorum/scenario.ts'
-import { type Scenario, type Step, lmsWindow } from './generate.ts'
+import { lmsWindow, type Scenario, type Step } from './generate.ts'
 import type { History } from './predict.ts'
 import { type Entry, streamOfLog, streamOfTrace } from './stream.ts'
 

@@ -2,9 +2,9 @@ import { random } from '../../../src/core/random.ts'
 import { corosyncStack } from '../../../src/specs/stacks.ts'
 import { missingHere } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { type Scenario, generateScenario } from './generate.ts'
 import { agrees, type Comparison, compare } from './compare.ts'
-import { formatScenario, formatComparison } from './format.ts'
+import { formatComparison, formatScenario } from './format.ts'
+import { generateScenario, type Scenario } from './generate.ts'
 import { knet, type Reducers, recordScenario } from './record.ts'
 
 /** Scenarios are numbered by their seeds, from `seed` on. Every third has Muster nodes in its ring. */
@@ -44,7 +44,10 @@ export async function quorumLive(): Promise<SuiteResult> {
   const failures = results.filter(one => one.lines.length > 0)
   const sum = (of: (one: Result) => number) => results.reduce((all, one) => all + of(one), 0)
   return {
-    suite, played: rounds, matched: rounds - failures.length, leftOut: [],
+    suite,
+    played: rounds,
+    matched: rounds - failures.length,
+    leftOut: [],
     looks: sum(one => one.looks),
     failures: failures.map(one => ({ name: `${one.name}: ${rerunCommand(one.seed)}`, lines: one.lines })),
     told: [
@@ -57,7 +60,11 @@ export async function quorumLive(): Promise<SuiteResult> {
   }
 }
 
-interface Trial extends Pick<Comparison, 'looks' | 'turns' | 'late' | 'rings' | 'orderDependent' | 'exhaustive' | 'lateDependent' | 'unexplained'> {
+interface Trial
+  extends Pick<
+    Comparison,
+    'looks' | 'turns' | 'late' | 'rings' | 'orderDependent' | 'exhaustive' | 'lateDependent' | 'unexplained'
+  > {
   /** The differences; empty if there are none. */
   readonly lines: readonly string[]
 }
@@ -98,7 +105,17 @@ async function trial(scenario: Scenario, reducers: Reducers): Promise<Trial> {
     return { ...comparison, lines }
   } catch (error) {
     const lines = [...formatScenario(scenario, scenario.steps.length), (error as Error).stack ?? String(error)]
-    return { looks: 0, turns: 0, late: 0, rings: 0, orderDependent: 0, exhaustive: 0, lateDependent: 0, unexplained: [], lines }
+    return {
+      looks: 0,
+      turns: 0,
+      late: 0,
+      rings: 0,
+      orderDependent: 0,
+      exhaustive: 0,
+      lateDependent: 0,
+      unexplained: [],
+      lines,
+    }
   }
 }
 

@@ -122,9 +122,10 @@ async function muster(text: string): Promise<string> {
   cluster.start(2, node, true)
   const { autoTieBreaker, autoTieBreakerNode: chosen } = conf.quorum
   const listed = autoTieBreaker && typeof chosen !== 'string' ? chosen : []
-  return [formatStatus({ ...cluster.see(2), listed }), ...timers.map(([key, field]) => `${key} ${conf.totem[field]}`)].join(
-    ', ',
-  )
+  return [
+    formatStatus({ ...cluster.see(2), listed }),
+    ...timers.map(([key, field]) => `${key} ${conf.totem[field]}`),
+  ].join(', ')
 }
 
 interface Status {

@@ -39,7 +39,7 @@ export async function quorumCaptures({ corpus }: SuiteOptions): Promise<SuiteRes
     looks: sum(one => one.looks),
     failures: failures.map(({ name, mismatches }) => ({ name, lines: mismatches.map(formatMismatch) })),
     leftOut: results.flatMap(({ name, leftOut }) => (leftOut === undefined ? [] : [{ name, reason: leftOut }])),
-    relevant: [
+    told: [
       `${sum(one => one.nodes)} nodes on ${sum(one => one.rings)} rings; ` +
         `${sum(one => one.open)} looks with more than one state to choose from; ` +
         `${sum(one => one.late)} nodeinfo messages that already knew of others'`,

@@ -136,7 +136,9 @@ class Explanation {
     const late = advanced.flatMap(candidate => this.#late(candidate, at, payload) ?? [])
     if (late.length > 0) this.#lateMessages++
     if (late.length > 0) return late
-    const pending = [...new Set(advanced.map(candidate => candidate.pending.map(one => key(one)).join(' then ') || 'nothing'))]
+    const pending = [
+      ...new Set(advanced.map(candidate => candidate.pending.map(one => key(one)).join(' then ') || 'nothing')),
+    ]
     this.#differs('what it said', at, { field: 'said', expected: key(payload), found: pending.join(' or ') })
     return advanced
   }

@@ -145,7 +145,8 @@ class Replay {
       if (effect.kind === 'cancel') this.#timers.delete(key(effect.timer))
       if (effect.kind !== 'emit') continue
       const { signal } = effect as { signal: Named & { payload?: Rec & { about?: number }; quorate?: boolean } }
-      if (signal.kind === 'Multicast' && signal.payload?.about === this.#node.self) this.#pendingInfo.push(key(signal.payload))
+      if (signal.kind === 'Multicast' && signal.payload?.about === this.#node.self)
+        this.#pendingInfo.push(key(signal.payload))
       if (signal.kind === 'QuorumChanged') this.#notifications.push(signal.quorate === true)
     }
   }

@@ -5,7 +5,7 @@ import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import type { CommitToken, Mcast } from '../../../src/formats/totem/packet.ts'
 import { decodePayload, latin1 } from '../../../src/formats/totem/payload.ts'
 import { decodeServices } from '../../../src/specs/externs/services.ts'
-import { noFragments, type Fragments, reassemble } from '../wire/reassemble.ts'
+import { type Fragments, noFragments, reassemble } from '../wire/reassemble.ts'
 
 /** A ring in a capture: how it formed, and its synchronisation and votequorum messages. */
 export interface WireRing {
@@ -88,7 +88,9 @@ class Reader {
     const { messages, open } = reassemble(this.#open.get(from) ?? noFragments, found.payload)
     this.#open.set(from, open)
     const payloads = messages.flatMap(one => decodeServices(latin1(one))) as (Rec & Named)[]
-    const relevant = payloads.filter(({ kind }) => relevantKinds.includes(kind)).map(one => ({ at, from, payload: one }))
+    const relevant = payloads
+      .filter(({ kind }) => relevantKinds.includes(kind))
+      .map(one => ({ at, from, payload: one }))
     packets.set(seq, relevant)
     for (const { payload } of relevant) if (payload.kind === 'ServiceBuild') this.#ring(ringOf(payload))
   }

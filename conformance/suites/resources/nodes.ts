@@ -70,10 +70,16 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
   const trace = (id: number) => path.join(folder, `node-${id}.jsonl`)
   const nodes = all.map((name, i) =>
     nodeProcess({
-      id: i + 1, config, folder: path.join(folder, `node-${i + 1}`), trace: trace(i + 1), seed: i + 1,
+      id: i + 1,
+      config,
+      folder: path.join(folder, `node-${i + 1}`),
+      trace: trace(i + 1),
+      seed: i + 1,
       cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'),
       more: ['--cib', file],
-      startLimit: 120_000, stopLimit: 30_000, rebooted: () => undefined,
+      startLimit: 120_000,
+      stopLimit: 30_000,
+      rebooted: () => undefined,
       log: line => {
         log.push(line)
         if (line.endsWith('was fenced, and starts again')) onFenced?.(name)

@@ -4,7 +4,10 @@ import { check, type Session, same } from './operator-session.ts'
 import type { Scenario } from './scenarios.ts'
 
 /** The commands of `muster resources`. Each scenario leaves the cluster as it found it. */
-export function commandScenarios(folder: string, { type, begin, where, promoted, journal }: Session): readonly Scenario[] {
+export function commandScenarios(
+  folder: string,
+  { type, begin, where, promoted, journal }: Session,
+): readonly Scenario[] {
   const site = () => [where('address'), where('web')]
   const startOf = (resource: string, node: string) => statSync(stateFile(folder, resource, node)).mtimeMs
   return [

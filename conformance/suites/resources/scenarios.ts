@@ -2,7 +2,7 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
 import { cibOf, type Resource } from './cib.ts'
-import { type Nodes, type Snapshot, names } from './nodes.ts'
+import { type Nodes, names, type Snapshot } from './nodes.ts'
 import { password } from './secrets.ts'
 
 /** A fault or an operator's action. `expect` waits for a condition, and records a failure if it times out. */
@@ -22,8 +22,11 @@ export function resourcesIn(folder: string): readonly Resource[] {
     { id: 'power', agent: 'stonith:fence_muster', parameters: { password } },
     { id: 'web', ...trial, monitor: 1_000 },
     {
-      id: 'service', agent: 'ocf:heartbeat:Dummy', on: node => ({ state: serviceFile(folder, node) }),
-      meta: { 'migration-threshold': '2' }, monitor: 300,
+      id: 'service',
+      agent: 'ocf:heartbeat:Dummy',
+      on: node => ({ state: serviceFile(folder, node) }),
+      meta: { 'migration-threshold': '2' },
+      monitor: 300,
     },
     { id: 'slow', ...trial, on: node => (node === 'beta' ? { delay: '60s' } : {}), prefers: 'beta', start: 2_000 },
     { id: 'stubborn', agent: 'ocf:muster:Trial', parameters: { ...parameters, fail: refusal(folder) } },

@@ -32,7 +32,10 @@ export async function resourcesLive(): Promise<SuiteResult> {
       return reason === undefined
     })
   const scenarios = runnable(scenariosIn(folder))
-  const commands = runnable([...commandScenarios(folder, session), ...cibScenarios(folder, operatorHome, session)], 'service')
+  const commands = runnable(
+    [...commandScenarios(folder, session), ...cibScenarios(folder, operatorHome, session)],
+    'service',
+  )
   const failures: { name: string; lines: readonly string[] }[] = []
   const told: string[] = []
   let looks = 0
@@ -110,7 +113,12 @@ export async function resourcesLive(): Promise<SuiteResult> {
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
   const played =
-    scenarios.length + growing.scenarios.length + 4 + commands.length + Number(byCommands !== undefined) + patchsets.length
+    scenarios.length +
+    growing.scenarios.length +
+    4 +
+    commands.length +
+    Number(byCommands !== undefined) +
+    patchsets.length
   return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }
 }
 

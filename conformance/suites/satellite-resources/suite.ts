@@ -7,8 +7,13 @@ import { satelliteId, scenarios } from './scenarios.ts'
 /** Debian's IPaddr2 and nginx on a satellite of three ring nodes, seen by the lab's observer. */
 export function satelliteResources(): Promise<SuiteResult> {
   return labSuite({
-    suite: 'satellite-resources', scenarios, compared: [], labs: 1,
-    defaultScenarios: 'parent-then-satellite', nightlyStacks: 'muster', musterOf: withSatellite,
+    suite: 'satellite-resources',
+    scenarios,
+    compared: [],
+    labs: 1,
+    defaultScenarios: 'parent-then-satellite',
+    nightlyStacks: 'muster',
+    musterOf: withSatellite,
   })
 }
 

@@ -33,7 +33,9 @@ export async function forkCrowd(options: CrowdOptions): Promise<ForkedCrowd> {
     })
   await Promise.race([call('start', options), exited.then(() => Promise.reject(new Error('the satellites exited')))])
   return {
-    parents: () => call('parents'), members: () => call('members'), received: () => call('received'),
+    parents: () => call('parents'),
+    members: () => call('members'),
+    received: () => call('received'),
     send: (id, text) => call('send', id, text),
     pause: () => void child.kill('SIGSTOP'),
     stop: async () => {

@@ -57,7 +57,11 @@ export async function startCrowd({ config, folder, ids, groups, traces }: CrowdO
     const made = configureNode(stack, id, satelliteConfig)
     if ('refused' in made) throw new Error(made.refused.join('; '))
     const live = await startSatellite({
-      node: made.node, parent, listing, folder: path.join(folder, String(id)), seed: id,
+      node: made.node,
+      parent,
+      listing,
+      folder: path.join(folder, String(id)),
+      seed: id,
       ...(traces && { trace: path.join(folder, `${id}.jsonl`) }),
       log: (event, text) => logged(id, event, text),
     })

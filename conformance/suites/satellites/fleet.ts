@@ -59,7 +59,13 @@ export function createFleet(options: FleetOptions): Fleet {
 
   const nodes = ring.map(id =>
     nodeProcess({
-      id, config, cli, more, folder: folderOf(id), seed: id, startLimit: 60_000,
+      id,
+      config,
+      cli,
+      more,
+      folder: folderOf(id),
+      seed: id,
+      startLimit: 60_000,
       ...(traces && { trace: path.join(folder, `${id}.jsonl`) }),
       log: line => logged(id, line),
     }),

@@ -15,7 +15,8 @@ export const gap = '-'
 
 export async function listen(socket: string, group: string, pid = 1): Promise<Listener> {
   const client = await connectGroup({
-    socket, pid,
+    socket,
+    pid,
     onEvent: event => {
       if (event.event === 'deliver') listener.received.push(Buffer.from(event.body).toString())
       if (event.event === 'missed') listener.received.push(gap)

@@ -5,7 +5,7 @@ import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { satelliteAddress, satellitePort } from './conf.ts'
 import { muster } from './fleet.ts'
 import { listen } from './listener.ts'
-import { reportOf, runs, type Fixture, waitFor } from './stage.ts'
+import { type Fixture, reportOf, runs, waitFor } from './stage.ts'
 
 const id = 900
 
@@ -14,9 +14,17 @@ export async function comesAndGoes(fixture: Fixture): Promise<void> {
   const { fleet, conf, expect } = fixture
   const log: string[] = []
   const satellite = nodeProcess({
-    id, verb: 'satellite', cli: muster, config: fleet.config, folder: fleet.folderOf(id), seed: 1,
-    trace: path.join(path.dirname(fleet.config), `${id}.jsonl`), startLimit: 60_000, stopLimit: 30_000,
-    more: ['--metrics', '0'], log: line => void log.push(line),
+    id,
+    verb: 'satellite',
+    cli: muster,
+    config: fleet.config,
+    folder: fleet.folderOf(id),
+    seed: 1,
+    trace: path.join(path.dirname(fleet.config), `${id}.jsonl`),
+    startLimit: 60_000,
+    stopLimit: 30_000,
+    more: ['--metrics', '0'],
+    log: line => void log.push(line),
   })
   const relist = async (satellites: readonly number[]) => {
     fleet.rewrite({ ...conf, satellites })

@@ -13,5 +13,12 @@ const defaultScenarios =
 /** Real services under Debian's agents, on Muster and on Pacemaker, checked by an observer outside the cluster. */
 export function services(): Promise<SuiteResult> {
   const compared = [comparedCalls(agentCalls)]
-  return labSuite({ suite: 'services', scenarios, compared, defaultScenarios, nightlyStacks: 'muster,pacemaker', labs: 8 })
+  return labSuite({
+    suite: 'services',
+    scenarios,
+    compared,
+    defaultScenarios,
+    nightlyStacks: 'muster,pacemaker',
+    labs: 8,
+  })
 }

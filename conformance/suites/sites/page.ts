@@ -90,7 +90,9 @@ async function play(sites: Sites): Promise<void> {
 /** The page "redis at two sites", as it is written. */
 export const documented: Scenario = {
   cib: cibOf(0, {
-    resources: blocks('xml').slice(0, 1), constraints: blocks('xml').slice(1), devices: [],
+    resources: blocks('xml').slice(0, 1),
+    constraints: blocks('xml').slice(1),
+    devices: [],
     options: { 'stonith-enabled': false },
   }),
   bare: true,

@@ -50,7 +50,11 @@ export async function sites(): Promise<SuiteResult> {
   const kept = failures.length > 0 || Boolean(MUSTER_KEEP)
   if (!kept) rmSync(folder, { recursive: true })
   return {
-    suite, matched: names.length - failures.length, played: names.length, failures, leftOut: [],
+    suite,
+    matched: names.length - failures.length,
+    played: names.length,
+    failures,
+    leftOut: [],
     looks: outcomes.reduce((sum, one) => sum + one.checks, 0),
     told: [
       ...outcomes.flatMap(({ name, notes }) => notes.map(note => `${name}: ${note}`)),

@@ -65,7 +65,12 @@ function schedulesFrom({ at, survey }: Scene, { failing, devices, start }: Scope
   ]
 }
 
-function compared(events: readonly Event[], search: Search, cluster: SimulatedCib, subject: Subject): readonly string[] {
+function compared(
+  events: readonly Event[],
+  search: Search,
+  cluster: SimulatedCib,
+  subject: Subject,
+): readonly string[] {
   return events.flatMap((event, i) => {
     const scene = search.replay(events.slice(0, i + 1))
     const node = 'host' in event ? subject.node(event.host) : ''

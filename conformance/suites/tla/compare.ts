@@ -4,7 +4,7 @@ import { type TlaModule, tlcConfig } from '../../../src/emit/tla/tla.ts'
 import type { Report } from '../../../src/explore/results/report.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { exploreModel } from '../../../src/search/explore-models.ts'
-import { timeoutSeconds, type TlcRun, tlc } from './tlc.ts'
+import { type TlcRun, timeoutSeconds, tlc } from './tlc.ts'
 
 /** The result of checking one model with Muster and TLC; `lines` are the differences. */
 interface Comparison {

@@ -25,7 +25,17 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const uncheckedFields = ['time', 'changed', 'model', 'stack', 'module', 'version', 'incarnation', 'waitForAll', 'expectedVotes']
+const uncheckedFields = [
+  'time',
+  'changed',
+  'model',
+  'stack',
+  'module',
+  'version',
+  'incarnation',
+  'waitForAll',
+  'expectedVotes',
+]
 let count = 0
 function check(lines: readonly string[]) {
   const file = path.join(folder, `judge-${count++}.jsonl`)
@@ -82,18 +92,23 @@ describe('the recordings', () => {
   it('with any one value changed are never accepted, and never crash the checker', () => {
     const lines = linesOf(recordings[0] as Recording, machineOf)
     fc.assert(
-      fc.property(fc.nat(), fc.array(fc.nat(20), { minLength: 1, maxLength: 8 }), fc.jsonValue(), (nth, route, json) => {
-        const at = nth % lines.length
-        const event = JSON.parse(lines[at] as string) as Forged
-        const names: string[] = []
-        const broken = replaceAt(event, route, json, names)
-        // These fields affect nothing else, or have equivalent values (an option that is off, or absent). A change to any other field
-        // must be detected.
-        fc.pre(!uncheckedFields.some(name => names.includes(name)))
-        fc.pre(JSON.stringify(broken) !== JSON.stringify(event))
-        const judgement = check(lines.with(at, JSON.stringify(broken)))
-        expect([names, json, judgement.judgement]).not.toEqual([names, json, 'accepted'])
-      }),
+      fc.property(
+        fc.nat(),
+        fc.array(fc.nat(20), { minLength: 1, maxLength: 8 }),
+        fc.jsonValue(),
+        (nth, route, json) => {
+          const at = nth % lines.length
+          const event = JSON.parse(lines[at] as string) as Forged
+          const names: string[] = []
+          const broken = replaceAt(event, route, json, names)
+          // These fields affect nothing else, or have equivalent values (an option that is off, or absent). A change to any other field
+          // must be detected.
+          fc.pre(!uncheckedFields.some(name => names.includes(name)))
+          fc.pre(JSON.stringify(broken) !== JSON.stringify(event))
+          const judgement = check(lines.with(at, JSON.stringify(broken)))
+          expect([names, json, judgement.judgement]).not.toEqual([names, json, 'accepted'])
+        },
+      ),
       { numRuns: usually(60) },
     )
   })

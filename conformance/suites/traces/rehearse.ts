@@ -3,7 +3,7 @@ import { mapOf, setOf } from '../../../src/core/value.ts'
 import { configureNode, type MachineConfig } from '../../../src/runtime/control/configure.ts'
 import { createSim, type Sim } from '../../../src/simulate/sim.ts'
 import { calmLinks, type Links } from '../../../src/simulate/sim-net.ts'
-import { type Setup, ring } from './setups.ts'
+import { ring, type Setup } from './setups.ts'
 
 /** The plan of a run on simulated clocks, disks and networks. Equal plans produce equal traces. */
 export interface RunPlan {

@@ -41,7 +41,7 @@ export async function traces(): Promise<SuiteResult> {
   return {
     suite,
     matched: results.filter(one => one.matches).length,
-    chosen: results.length,
+    played: results.length,
     looks: results.reduce((sum, one) => sum + one.events, 0),
     failures: results.filter(one => !one.matches),
     leftOut: [],

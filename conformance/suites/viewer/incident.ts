@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
-import type { Page, Check } from './browser.ts'
+import type { Check, Page } from './browser.ts'
 
 const markup = '<b id="hostile">x</b><script>window.hostile=1</script>'
 
@@ -51,7 +51,11 @@ export async function incident(page: Page, check: Check): Promise<void> {
   await page.press('Space')
   check('the chains alone', await page.count('.row:not([hidden])'), await page.count('.row:has(.linked)'))
   await page.resize(380)
-  check('nothing is wider than a phone', await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), true)
+  check(
+    'nothing is wider than a phone',
+    await page.evaluate('document.documentElement.scrollWidth <= innerWidth'),
+    true,
+  )
 }
 
 /** Runs `muster show` on a tarball with a recorded standby and its `pe-input` file. Returns the page's path. */

@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { Story, StoryStep } from '../../../src/report/story.ts'
 import { draw } from '../../../src/search/reports.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import type { Page, Check } from './browser.ts'
+import type { Check, Page } from './browser.ts'
 import { incident, incidentPage, replay, replayPage } from './incident.ts'
 
 const suite = 'viewer'

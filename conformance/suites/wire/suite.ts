@@ -59,7 +59,8 @@ function checkCapture(bytes: Uint8Array): FileResult {
   const packets = emptyTally()
   const unrecognised: Datagram[] = []
   const faults: string[] = []
-  const check = (one: Datagram) => datagram(one.payload, `packet ${one.index} from ${one.from.address}:${one.from.port}`)
+  const check = (one: Datagram) =>
+    datagram(one.payload, `packet ${one.index} from ${one.from.address}:${one.from.port}`)
   for (const one of readCapture(bytes, packets)) {
     if ('error' in one) faults.push(`${one.error} at offset ${one.offset}`)
     else if (hasTotemMagic(one.payload)) check(one)

@@ -13,7 +13,7 @@ import {
   type Payload,
 } from '../../../src/formats/totem/payload.ts'
 import { decodeService, decodeSync, encodeService, encodeSync } from '../../../src/formats/totem/service.ts'
-import { noFragments, type Fragments, reassemble } from './reassemble.ts'
+import { type Fragments, noFragments, reassemble } from './reassemble.ts'
 
 /** The totals of the round trips so far; `of` counts the decoded items by kind. */
 export interface Tally {

@@ -27,7 +27,10 @@ export async function resources(line: Line, all: number): Promise<void> {
   const calls: Calls = { start: 0, stop: 0 }
   let fencings = 0
   const fleet = createFleet({
-    folder, ring: parents, satellites: ids, more: ['--cib', cib],
+    folder,
+    ring: parents,
+    satellites: ids,
+    more: ['--cib', cib],
     log: (_, text) => void (/ of \S+ by power/.test(text) && fencings++),
   })
   const satellites = await startSatellites(fleet, folder, ids, calls)
@@ -88,7 +91,10 @@ async function startSatellites(
 function countingAgent(calls: Calls): AgentSystem {
   let active = false
   return {
-    clock: realClock, random: Math.random, cores: 1, writePidFile: () => undefined,
+    clock: realClock,
+    random: Math.random,
+    cores: 1,
+    writePidFile: () => undefined,
     find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
     spawn: async ({ args: [task = ''] }) => {
       calls[task] = (calls[task] ?? 0) + 1

@@ -27,7 +27,10 @@ export async function withRig<T>(satellites: readonly number[], run: (rig: Rig) 
   const crowds: Promise<ForkedCrowd>[] = []
   let memory: number[] | undefined
   const fleet = createFleet({
-    folder, ring: parents, satellites, cli: measuredNode,
+    folder,
+    ring: parents,
+    satellites,
+    cli: measuredNode,
     log: (node, line) => {
       if (line.startsWith('memory ')) memory = line.split(' ').slice(1).map(Number)
       else if (/halted|Error/.test(line)) process.stderr.write(`node ${node}: ${line}\n`)

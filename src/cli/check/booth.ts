@@ -50,7 +50,10 @@ function check(file: string, cibs: ReadonlyMap<string, Element>): Checked {
   const sites = [...cibs].map(([name, root]) => checkMargins(conf, name, inputOf(root, Math.floor(Date.now() / 1000))))
   const margins = sites.flatMap(one => one.margins)
   return {
-    file, text, starts: true, margins,
+    file,
+    text,
+    starts: true,
+    margins,
     findings: [...advise(conf), ...sites.flatMap(one => one.findings)],
     notes: margins.length > 0 ? [marginAssumptions] : assumptionsOf(conf),
   }

@@ -108,7 +108,10 @@ export async function checkOpened(
   const now = troublesIn([{ file, text }])
   if (!json && report.every(one => parseReportRequest(one)?.file !== undefined)) process.stdout.write(statusText(now))
   const check = await checkCib(file, root, diagnostics, {
-    faults, now: Math.floor(Date.now() / 1000), ...(exact && { reduced: false }), ...(accepted && { accepted }),
+    faults,
+    now: Math.floor(Date.now() / 1000),
+    ...(exact && { reduced: false }),
+    ...(accepted && { accepted }),
     early,
     over: async (doing, states) => {
       watch.tell(() => `${file}: ${doing()}`)

@@ -47,7 +47,11 @@ export async function run({ cibs, confs, sbd }: ClusterFiles, options: Options):
       typeof accepted === 'string' ? undefined : accepted,
     )
     const json = { ...cibJson(check ? [check] : []), ...confJson(checkedConfs), cluster: whole }
-    const texts = [clusterText(whole, ink()), ...checkedConfs.map(one => confText(one.check)), check ? cibText(check) : '']
+    const texts = [
+      clusterText(whole, ink()),
+      ...checkedConfs.map(one => confText(one.check)),
+      check ? cibText(check) : '',
+    ]
     process.stdout.write(options.json ? `${JSON.stringify(json, null, 2)}\n` : texts.join(''))
     return exitCodes[whole.verdict]
   } finally {

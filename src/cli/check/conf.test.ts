@@ -198,14 +198,11 @@ describe('checking a configuration', () => {
   })
 
   // This takes about ten CPU seconds, and there is no smaller case.
-  it.each(thorough ? [1] : [])(
-    'treats a leave as a crash in a large cluster with a tie-breaker',
-    async faults => {
-      const made = await check({ ids: upTo(6), quorum: ['auto_tie_breaker: 1', 'allow_downscale: 1'] }, faults)
-      expect(histories(made)).toEqual({ agreed: 6 })
-      expect(made.reasons).toEqual([expect.stringContaining('leave announcements on clean shutdown')])
-    },
-  )
+  it.each(thorough ? [1] : [])('treats a leave as a crash in a large cluster with a tie-breaker', async faults => {
+    const made = await check({ ids: upTo(6), quorum: ['auto_tie_breaker: 1', 'allow_downscale: 1'] }, faults)
+    expect(histories(made)).toEqual({ agreed: 6 })
+    expect(made.reasons).toEqual([expect.stringContaining('leave announcements on clean shutdown')])
+  })
 
   it.runIf(thorough)('completes the search without late senders if the search with them is too large', async () => {
     const cluster = { ids: upTo(4), quorum: ['last_man_standing: 1', 'wait_for_all: 1'] }

@@ -80,7 +80,11 @@ export async function checkConfs(
 }
 
 /** Writes the results. The findings of each file are printed before the search for its fix begins. */
-async function writeResults(checked: readonly CheckedConf[], options: Watched, reports: readonly ReportRequest[]): Promise<void> {
+async function writeResults(
+  checked: readonly CheckedConf[],
+  options: Watched,
+  reports: readonly ReportRequest[],
+): Promise<void> {
   const quiet = options.json === true || reports.some(({ file }) => file === undefined)
   const remedies: { readonly fix?: OfferedFix; readonly recommended: Recommended }[] = []
   for (const one of checked) {

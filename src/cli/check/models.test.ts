@@ -47,7 +47,8 @@ const mutants = thorough
   : all.filter(({ name }) => quick.includes(name))
 
 describe('the mutants of spec/mutants', () => {
-  test('include at least as many as the quick selection', () => expect(mutants.length).toBeGreaterThanOrEqual(quick.length))
+  test('include at least as many as the quick selection', () =>
+    expect(mutants.length).toBeGreaterThanOrEqual(quick.length))
   test('all change text that their machine still has', () => {
     const stale = all.filter(({ machine, decl }) => {
       const text = sources.find(one => one.file === machine.file)?.text ?? ''

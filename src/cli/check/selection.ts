@@ -53,7 +53,9 @@ export function selectModels(specs: Specs, { files, names, nightly, single }: Ta
   }
   const expecting = [...all.values()].filter(
     model =>
-      !isLibrary(model) && model.expect.verdict !== undefined && (model.expect.distinct ?? 0) > maxDefaultStates === nightly,
+      !isLibrary(model) &&
+      model.expect.verdict !== undefined &&
+      (model.expect.distinct ?? 0) > maxDefaultStates === nightly,
   )
   if (nightly) return { models: expecting, scenarios: [], notes: [] }
   const scenarios = modules.flatMap(([, one]) => one.scenarios)

@@ -100,7 +100,12 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
   progress(`reproduce: ${repeat}`)
   const cli = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const ran = await runProcesses({
-    conf, acts: planned.acts, seed, folder: directory, cli, progress,
+    conf,
+    acts: planned.acts,
+    seed,
+    folder: directory,
+    cli,
+    progress,
     ...(options.views !== undefined && withViews(options.views, progress)),
     ...(options.cib !== undefined && { cib: options.cib }),
     ...(options.startLimit !== undefined && { startLimit: options.startLimit }),
@@ -172,7 +177,8 @@ function prepareFolder(wanted: string | undefined): string | { readonly wrong: s
     return { wrong: (error as Error).message }
   }
   const found = readdirSync(folder)
-  if (found.length > 0 && !found.includes(markerFile)) return { wrong: `${wanted} is neither empty nor from an earlier run` }
+  if (found.length > 0 && !found.includes(markerFile))
+    return { wrong: `${wanted} is neither empty nor from an earlier run` }
   for (const name of found)
     if (/^node-[0-9]+(\.jsonl)?$/.test(name)) rmSync(path.join(folder, name), { recursive: true })
   writeFileSync(path.join(folder, markerFile), 'Left by muster cluster; the next run in this folder replaces it.\n')

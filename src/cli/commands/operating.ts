@@ -42,7 +42,9 @@ export const satellites: Verb = new Verb(
   .option('--timeout <seconds>', 'how long to wait for the satellites that move (default: 60)', wholeNumber)
   .option(...json)
   .action(async (action, operands, options) =>
-    setExitCode(withState(options, async all => (await import('../satellites.ts')).run(action, operands, all), ['node'])),
+    setExitCode(
+      withState(options, async all => (await import('../satellites.ts')).run(action, operands, all), ['node']),
+    ),
   )
 
 export const reload: Verb = new Verb(

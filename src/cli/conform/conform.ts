@@ -34,9 +34,12 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
   }
   return await withFiles(files, async (paths, nameOf) => {
     const series = paths.some(isArchive) ? undefined : seriesIn(paths)
-    const conformReports = () => conformSupport(paths, (logs, sources) => conformLogFiles(logs, options, nameOf, sources))
+    const conformReports = () =>
+      conformSupport(paths, (logs, sources) => conformLogFiles(logs, options, nameOf, sources))
     if (!series)
-      return await (paths.some(one => isFolder(one) || isArchive(one)) ? conformReports() : conformFiles(paths, options, nameOf))
+      return await (paths.some(one => isFolder(one) || isArchive(one))
+        ? conformReports()
+        : conformFiles(paths, options, nameOf))
     const other = (['app', 'authkey', 'config', 'explain', 'map', 'mixed', 'model', 'spec'] as const).find(
       name => options[name],
     )

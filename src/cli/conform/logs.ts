@@ -60,7 +60,9 @@ export async function incidentIn(
   sources: InputSources,
 ): Promise<Incident | undefined> {
   const logSources = await readLogSources(files, undefined, nameOf)
-  return typeof logSources === 'string' ? undefined : await withReplays(await incidentOf(logSources), logSources, sources)
+  return typeof logSources === 'string'
+    ? undefined
+    : await withReplays(await incidentOf(logSources), logSources, sources)
 }
 
 const noRings = "undetermined: corosync's protocol was not checked, since these logs have no lines of corosync\n"

@@ -24,9 +24,7 @@ export async function withReplays(
   logSources: readonly Teller[],
   sources: InputSources,
 ): Promise<Incident> {
-  const decisions = incident.answers.map((one, i) =>
-    i < maxReplays ? decisionOf(one, incident.timeline) : undefined,
-  )
+  const decisions = incident.answers.map((one, i) => (i < maxReplays ? decisionOf(one, incident.timeline) : undefined))
   const wanted = new Set(decisions.flatMap(one => inputName(one?.saved.name ?? '') ?? []))
   if (wanted.size === 0) return incident
   const isWanted = (file: string) => wanted.has(inputName(file) ?? '') && isSavedInput(file)

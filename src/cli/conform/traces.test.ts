@@ -49,7 +49,9 @@ test('a step that needs an extern function is undetermined until --app gives it'
     'plain.jsonl',
     '{"node":1,"event":"start"}\n{"node":1,"event":"emit","name":"Answer","fields":{"n":42}}',
   )
-  expect(await checkTraceFiles([trace], { spec: folder })).toMatchObject({ reasons: [expect.stringContaining('--app')] })
+  expect(await checkTraceFiles([trace], { spec: folder })).toMatchObject({
+    reasons: [expect.stringContaining('--app')],
+  })
   const app = write('app.mjs', 'export const externs = { oracle: n => 7 * n }')
   expect(await checkTraceFiles([trace], { spec: folder, app })).toMatchObject({ judgement: 'accepted' })
 })

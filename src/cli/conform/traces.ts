@@ -40,7 +40,10 @@ export interface TraceOptions {
 }
 
 /** Checks the traces of one run, which are plain or recorded by generated nodes. Returns an error text on misuse. */
-export async function checkTraceFiles(files: readonly string[], options: TraceOptions = {}): Promise<Judgement | string> {
+export async function checkTraceFiles(
+  files: readonly string[],
+  options: TraceOptions = {},
+): Promise<Judgement | string> {
   const mapping = options.map === undefined ? undefined : mappingIn(options.map)
   if (typeof mapping === 'string') return `muster: ${mapping}\n`
   const headers = files.flatMap(file => headerOf(file) ?? [])

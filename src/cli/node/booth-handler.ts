@@ -22,10 +22,18 @@ export function handlerRunner({ commands, address, name, file }: HandlerOptions)
     const [target = '', ...args] = commands.get(ticket) ?? []
     const env = {
       ...(process.env as Record<string, string>),
-      BOOTH_TICKET: ticket, BOOTH_LOCAL: address, BOOTH_CONF_NAME: name, BOOTH_CONF_PATH: path.resolve(file),
+      BOOTH_TICKET: ticket,
+      BOOTH_LOCAL: address,
+      BOOTH_CONF_NAME: name,
+      BOOTH_CONF_PATH: path.resolve(file),
       BOOTH_TICKET_EXPIRES: String(expires),
     }
-    const supervision = { system: realAgents, until: realAgents.clock.now() + week, signal, holds: (): void => undefined }
+    const supervision = {
+      system: realAgents,
+      until: realAgents.clock.now() + week,
+      signal,
+      holds: (): void => undefined,
+    }
     try {
       for (const program of programsOf(path.resolve(target))) {
         const failure = failureOf(await runProgram({ file: program, args, env }, supervision))

@@ -46,7 +46,13 @@ export function boothServices(
     const machine = (await generatedMachines(['ConfigReplica'])).get('ConfigReplica')
     if (!machine) throw new Error('there is no machine for replication: npm run gen')
     return replicationService(daemon, {
-      machine, self, sites, channel, folder, trace, readSettings: settings,
+      machine,
+      self,
+      sites,
+      channel,
+      folder,
+      trace,
+      readSettings: settings,
       owners: new Map([...hosts].map(([ticket, host]) => [ticket, () => viewOf(host).owners[0] ?? null])),
       cib: command === undefined ? undefined : siteCib(command, daemon.system),
     })
@@ -58,8 +64,16 @@ export function boothServices(
     // Replication starts first, so that no socket is left open if its settings are refused, and no client precedes its hosts.
     const replicating = await replication(member)
     const clients = await serveClients({
-      self, members, port, key, tickets, traffic, maxtimeskew: conf.maxtimeskew,
-      tls: configuration !== undefined, clock: daemon.system.clock, log: text => daemon.log('client', text),
+      self,
+      members,
+      port,
+      key,
+      tickets,
+      traffic,
+      maxtimeskew: conf.maxtimeskew,
+      tls: configuration !== undefined,
+      clock: daemon.system.clock,
+      log: text => daemon.log('client', text),
     })
     return [replicating, clients]
   }

@@ -59,7 +59,15 @@ export async function run(options: NodeOptions): Promise<number> {
     const addresses = new Map(conf.members.map(one => [one.id as NodeId, one.ip as string]))
     const commands = new Map(tickets.map(one => [one.name, one.handler]))
     const member = await startMember({
-      self, addresses, port, nodes, folder, fractions, maxtimeskew, log, members: new Set(addresses.keys()),
+      self,
+      addresses,
+      port,
+      nodes,
+      folder,
+      fractions,
+      maxtimeskew,
+      log,
+      members: new Set(addresses.keys()),
       control: options.control ?? controlPath(folder),
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
@@ -67,7 +75,10 @@ export async function run(options: NodeOptions): Promise<number> {
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
       ...(key && { key }),
       ...(tls && { tls }),
-      registry, floating, isSite: role === 'site', ...(cib && { cib }),
+      registry,
+      floating,
+      isSite: role === 'site',
+      ...(cib && { cib }),
       handler: handlerRunner({ commands, address: own.ip, name, file }),
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
@@ -79,11 +90,19 @@ export async function run(options: NodeOptions): Promise<number> {
   }
 }
 
-type LocalMember = { readonly id: NodeId; readonly ip: string; readonly role: 'site' | 'arbitrator'; readonly port: number }
+type LocalMember = {
+  readonly id: NodeId
+  readonly ip: string
+  readonly role: 'site' | 'arbitrator'
+  readonly port: number
+}
 
 function ownMember({ file, members }: BoothConf, position: number | undefined): LocalMember | string {
-  const own = members[position === undefined ? (localNodeOf(members.map(({ ip }, i) => [i, ip ?? ''])) ?? -1) : position - 1]
-  return own ? (own as LocalMember) : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
+  const own =
+    members[position === undefined ? (localNodeOf(members.map(({ ip }, i) => [i, ip ?? ''])) ?? -1) : position - 1]
+  return own
+    ? (own as LocalMember)
+    : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
 }
 
 /** Points at the line of the option that the reason names, or else at the line of the ticket. */

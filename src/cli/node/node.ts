@@ -102,7 +102,8 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (options.authkey && !encrypted)
     return fail(`${conf.file}: --authkey requires encryption in the configuration: \`crypto_cipher: aes256\``, misuse)
   const remoteAddress = [...addresses.values()].find(address => !isLoopback(address))
-  if (isCipherUnset(conf) && remoteAddress !== undefined) return fail(plaintextRefusal(conf.file, remoteAddress), misuse)
+  if (isCipherUnset(conf) && remoteAddress !== undefined)
+    return fail(plaintextRefusal(conf.file, remoteAddress), misuse)
   const log = logger(self, `node ${self}`, options.json === true)
   if (!encrypted && remoteAddress !== undefined)
     log(
@@ -124,9 +125,14 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       observer: optimiseForTraffic,
       names: first.nodes.names,
       configuration: reloadableConfiguration({
-        first, self, authkey, log, objection: plaintextCheck(conf),
+        first,
+        self,
+        authkey,
+        log,
+        objection: plaintextCheck(conf),
         ...(satelliteList && { satellites: { file: options.satellites } }),
-        resources: cluster !== undefined, watchdog: watchdog !== undefined,
+        resources: cluster !== undefined,
+        watchdog: watchdog !== undefined,
       }),
       ipc: options.corosyncIpc === true,
       ...(watchdog && { watchdog }),

@@ -86,7 +86,9 @@ function refusedWithResources(before: Nodes, { source: { conf }, nodes }: Loaded
   const renumbered = conf.nodes.findIndex(
     ({ id }) => !before.listing.ids.has(id) && owners.has(nodes.addresses.get(id) ?? ''),
   )
-  return renumbered < 0 ? undefined : `${position(renumbered)}: a reload cannot change the nodeid of a node; ${inTwoSteps('it')}`
+  return renumbered < 0
+    ? undefined
+    : `${position(renumbered)}: a reload cannot change the nodeid of a node; ${inTwoSteps('it')}`
 }
 
 function inTwoSteps(what: string): string {

@@ -53,7 +53,8 @@ async function reread(running: Running, current: Loaded<Nodes>, given: string | 
   const { file } = first.source.conf
   const { conf, diagnostics, text } =
     given === undefined ? await loadCorosyncConf(file, 'Muster') : readConfText(given, file, 'Muster')
-  if (!conf) return { refused: diagnostics.flatMap(one => (one.severity === 'error' ? diagnosticLine(one) : [])).join('; ') }
+  if (!conf)
+    return { refused: diagnostics.flatMap(one => (one.severity === 'error' ? diagnosticLine(one) : [])).join('; ') }
   const linkError = newLinkError(current.source, conf, diagnostics)
   if (linkError) return { refused: diagnosticLine({ ...linkError, severity: 'error' }) }
   if (given === undefined) for (const one of diagnostics) log('reload', diagnosticLine(one))

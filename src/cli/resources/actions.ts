@@ -128,7 +128,12 @@ export function transient(name: string, values: Readonly<Record<string, string |
 }
 
 /** Sends a request, and adds advice to the error if the node disconnects before it answers. */
-async function askWithAdvice(advice: string, node: Ask, request: NodeRequest, timeoutMs: number): Promise<ChangeResult> {
+async function askWithAdvice(
+  advice: string,
+  node: Ask,
+  request: NodeRequest,
+  timeoutMs: number,
+): Promise<ChangeResult> {
   try {
     return await node<ChangeResult>(request, timeoutMs)
   } catch (error) {

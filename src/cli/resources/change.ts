@@ -152,7 +152,8 @@ interface Outcome {
 
 async function outcome(node: Ask, change: Change, { before, fencedSince }: Start, timeout: number): Promise<Outcome> {
   const placements = ({ resources }: ResourcesStatus) => Object.fromEntries(resources.map(one => [one.name, one]))
-  const expectsFencing = (name: string) => change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
+  const expectsFencing = (name: string) =>
+    change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
   const unexpected = (fenced: readonly string[]) => fenced.filter(name => !expectsFencing(name)).map(fencedText)
   try {
     await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs)

@@ -5,7 +5,19 @@ import { xmlTextIn } from '../../formats/input/xml-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
 import { type Ask, nodeAt } from '../shared/live.ts'
-import { actionIn, type Change, type ChangeOptions, carryOut, changeOptions, checkedCib, cibChange, codes, Misuse, positionedIn, withErrorReport } from './change.ts'
+import {
+  actionIn,
+  type Change,
+  type ChangeOptions,
+  carryOut,
+  changeOptions,
+  checkedCib,
+  cibChange,
+  codes,
+  Misuse,
+  positionedIn,
+  withErrorReport,
+} from './change.ts'
 
 export interface CibOptions extends ChangeOptions {
   readonly state: string

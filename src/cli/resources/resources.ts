@@ -10,7 +10,21 @@ import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, liveCib, nodeAt, requestTimeoutMs } from '../shared/live.ts'
 import { cleanup, confirmFenced, fence, replacing, restart, standby, transient } from './actions.ts'
-import { actionIn, type Change, type ChangeOptions, carryOut, changeOptions, checkedCib, cibChange, codes, flagOf, Misuse, positionedIn, timeoutMsOf, withErrorReport } from './change.ts'
+import {
+  actionIn,
+  type Change,
+  type ChangeOptions,
+  carryOut,
+  changeOptions,
+  checkedCib,
+  cibChange,
+  codes,
+  flagOf,
+  Misuse,
+  positionedIn,
+  timeoutMsOf,
+  withErrorReport,
+} from './change.ts'
 import { fencedText, watchFencing } from './fenced.ts'
 import { banned, moved, started, stopped, stranded } from './goals.ts'
 
@@ -186,7 +200,8 @@ async function show(node: Ask, options: ResourcesOptions): Promise<number> {
   }
   const fencedSince = options.wait ? await watchFencing(node) : undefined
   const late =
-    options.wait && (await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs).then(() => false, timedOut))
+    options.wait &&
+    (await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs).then(() => false, timedOut))
   const status = await node<ResourcesStatus>({ do: 'resources' })
   process.stdout.write(options.json ? `${JSON.stringify(status, null, 2)}\n` : resourcesText(status))
   for (const name of (await fencedSince?.()) ?? []) process.stderr.write(`warning: ${fencedText(name)}\n`)

@@ -76,7 +76,10 @@ async function real(model: Model, id: number, own: AppModule, options: Options):
   const first = (options.signal ?? []).map(text => givenSignal(accepted, text))
   const log = logger(id, `node ${id}`, options.json === true)
   const node = await runNode(model, {
-    ...options, node: id, addresses: options.address, migrate: own.migrate,
+    ...options,
+    node: id,
+    addresses: options.address,
+    migrate: own.migrate,
     log: text => log('runtime', text),
     app: node => {
       for (const [kind, shape] of outputs) node.on(kind, signal => process.stdout.write(`${textOf(shape, signal)}\n`))

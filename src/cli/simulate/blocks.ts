@@ -68,7 +68,10 @@ export async function spreadWalks(
   const { found } = all.at(-1) as Simulation
   const limit = !found && runs < walks.runs && (all.find(one => one.limit)?.limit ?? ended())
   const simulation = {
-    model: simulated.model, seed: walks.seed, runs, steps: sum(all.map(one => one.steps)),
+    model: simulated.model,
+    seed: walks.seed,
+    runs,
+    steps: sum(all.map(one => one.steps)),
     ...(found && { found }),
     unseen: all.map(one => one.unseen).reduce((a, b) => a.filter(name => b.includes(name))),
     oneSided: all.map(one => one.oneSided).reduce(stillOneSided),

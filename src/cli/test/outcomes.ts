@@ -42,7 +42,8 @@ export async function* outcomesOf(
   for (const model of own.flatMap(one => one.models)) {
     const skipped = (why: string): Outcome => ({ status: 'skipped', title: `model ${model.name}: ${why}` })
     if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base model without `expect`')
-    else if ((model.expect.distinct ?? 0) > maxDefaultStates) yield skipped('large; `muster check --nightly` explores it')
+    else if ((model.expect.distinct ?? 0) > maxDefaultStates)
+      yield skipped('large; `muster check --nightly` explores it')
     else yield model.world.running ? testBySimulation(model, program) : testBySearch(model, program)
   }
   const machineOf = await linkMachines(program)

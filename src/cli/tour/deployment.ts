@@ -52,7 +52,9 @@ export async function prepareDeployment(folder: string, rebooted: (id: NodeId) =
     const home = path.join(folder, name)
     mkdirSync(home, { recursive: true })
     return nodeProcess({
-      ...options, cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'), folder: home,
+      ...options,
+      cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'),
+      folder: home,
       trace: path.join(folder, `${name}.jsonl`),
       seed: options.id,
       log: () => undefined,
@@ -68,9 +70,16 @@ export async function prepareDeployment(folder: string, rebooted: (id: NodeId) =
   const trace = (name: string) => path.join(folder, `${name}.jsonl`)
   const homes = [path.join(folder, 'node-1'), path.join(folder, 'other'), undefined]
   return {
-    nodes: ring.nodes.map(({ id }) => createProcess({ id, config: ringConf, more, rebooted: () => rebooted(id) }, `node-${id}`)),
-    satellites: satellites.map(id => createProcess({ id, verb: 'satellite', config: satellitesFile }, `satellite-${id}`)),
-    other: createProcess({ id: 1, config: aloneConf, more: ['--cib', path.join(examples, 'cib', 'one-shop.xml')] }, 'other'),
+    nodes: ring.nodes.map(({ id }) =>
+      createProcess({ id, config: ringConf, more, rebooted: () => rebooted(id) }, `node-${id}`),
+    ),
+    satellites: satellites.map(id =>
+      createProcess({ id, verb: 'satellite', config: satellitesFile }, `satellite-${id}`),
+    ),
+    other: createProcess(
+      { id: 1, config: aloneConf, more: ['--cib', path.join(examples, 'cib', 'one-shop.xml')] },
+      'other',
+    ),
     booth: homes.map((home, i) =>
       createProcess(
         { id: i + 1, config: booth, more: ['--registry', ...(home === undefined ? [] : ['--cib', home])] },

@@ -50,7 +50,12 @@ export async function run(options: { readonly json?: boolean }): Promise<number>
   return exitCodeOf(parts)
 }
 
-async function checkTraces(program: TProgram, { traces }: Deployment, folder: string, timedOut: boolean): Promise<Part> {
+async function checkTraces(
+  program: TProgram,
+  { traces }: Deployment,
+  folder: string,
+  timedOut: boolean,
+): Promise<Part> {
   const laws = await lawsOf(program)
   // A process that was slow to start may have no trace yet.
   const groups = [traces.ring, traces.other, traces.booth].map(files => (timedOut ? files.filter(existsSync) : files))

@@ -60,8 +60,13 @@ function fits({ attributes }: Element, now: number): boolean {
   const year = date.getUTCFullYear()
   const day = (date.getUTCDay() + 6) % 7
   const parts: Readonly<Record<string, number>> = {
-    seconds: date.getUTCSeconds(), minutes: date.getUTCMinutes(), hours: date.getUTCHours(),
-    monthdays: date.getUTCDate(), months: date.getUTCMonth() + 1, years: year, weekdays: day + 1,
+    seconds: date.getUTCSeconds(),
+    minutes: date.getUTCMinutes(),
+    hours: date.getUTCHours(),
+    monthdays: date.getUTCDate(),
+    months: date.getUTCMonth() + 1,
+    years: year,
+    weekdays: day + 1,
     yeardays: Math.floor((date.getTime() - Date.UTC(year, 0, 1)) / dayMs) + 1,
     ...weekOf(date, day),
   }

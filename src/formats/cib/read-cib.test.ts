@@ -73,11 +73,22 @@ describe('a broken CIB', () => {
 
 test('values are read as Pacemaker reads them', () => {
   expect(['INFINITY', '-infinity', '+5', '2000000', 'red', 'much'].map(readScore)).toEqual([
-    1_000_000, -1_000_000, 5, 1_000_000, -1_000_000, null,
+    1_000_000,
+    -1_000_000,
+    5,
+    1_000_000,
+    -1_000_000,
+    null,
   ])
   expect(['yes', 'OFF', '1', 'maybe'].map(readTruth)).toEqual([true, false, true, null])
   expect(['10', '10s', '500ms', '2min', '1h', 'PT1M30S', 'soon'].map(readMs)).toEqual([
-    10_000, 10_000, 500, 120_000, 3_600_000, 90_000, null,
+    10_000,
+    10_000,
+    500,
+    120_000,
+    3_600_000,
+    90_000,
+    null,
   ])
   expect([readNumber('7 of 9'), readNumber('x'), readThousandths('2.5'), readThousandths('2.5.1')]).toEqual([
     7,

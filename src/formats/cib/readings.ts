@@ -35,8 +35,17 @@ export function readTruth(text: string): boolean | null {
 }
 
 const units: Readonly<Record<string, number>> = {
-  '': 1000, s: 1000, sec: 1000, ms: 1, msec: 1, us: 0.001, usec: 0.001,
-  m: 60_000, min: 60_000, h: 3_600_000, hr: 3_600_000,
+  '': 1000,
+  s: 1000,
+  sec: 1000,
+  ms: 1,
+  msec: 1,
+  us: 0.001,
+  usec: 0.001,
+  m: 60_000,
+  min: 60_000,
+  h: 3_600_000,
+  hr: 3_600_000,
 }
 
 /** In milliseconds; a number without a unit means seconds. Also `P…` durations of ISO 8601, whose seconds need no `T`. */

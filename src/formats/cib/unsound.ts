@@ -60,7 +60,11 @@ function unboundedReference(configuration: Element): Defect | undefined {
   let left = limits.referred
   const terminates = (one: Element, depth: number): boolean => {
     const target = byId.get(one.attributes['id-ref'])
-    return left-- > 0 && depth < limits.depth && (target ? [target] : one.children).every(inner => terminates(inner, depth + 1))
+    return (
+      left-- > 0 &&
+      depth < limits.depth &&
+      (target ? [target] : one.children).every(inner => terminates(inner, depth + 1))
+    )
   }
   const at = references.find(one => !terminates(one, 0))
   const what =

@@ -175,7 +175,11 @@ export function leftOut(conf: CorosyncConf, use: 'run' | 'served' | 'explored' =
     ],
   ]
   const warning = (code: string, message: string, span: Span): Diagnostic => ({
-    severity: 'warning', code, message, file: conf.file, span,
+    severity: 'warning',
+    code,
+    message,
+    file: conf.file,
+    span,
   })
   const found = options.flatMap(([path, on, message]) => {
     const span = spans.get(path)

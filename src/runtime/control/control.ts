@@ -11,7 +11,7 @@ import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
 import { countRequest } from '../host/garbage.ts'
-import { type Client, serveClient, maxLineBytes, type Served } from './connection.ts'
+import { type Client, maxLineBytes, type Served, serveClient } from './connection.ts'
 import { Quota } from './quota.ts'
 
 const maxClients = 64

@@ -87,7 +87,9 @@ const latin1 = (most: number) => fc.uint8Array({ maxLength: most }).map(bytes =>
 const number32 = fc.integer({ min: 1, max: 0xffff_ffff })
 const delivery = fc.record({
   group: fc.string({ unit: 'binary', minLength: 1, maxLength: 30 }).map(name => name.replace(/\p{Surrogate}/gu, '')),
-  node: number32, pid: number32, parts: fc.array(latin1(200), { maxLength: 3 }),
+  node: number32,
+  pid: number32,
+  parts: fc.array(latin1(200), { maxLength: 3 }),
 })
 const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 1, max: 3000 })), { minLength: 1 })
 
@@ -113,7 +115,10 @@ describe('frames', () => {
             typeof one === 'string'
               ? Buffer.from(one).toString()
               : {
-                  event: 'deliver', group: Buffer.from(one.group).toString(), node: one.node, pid: one.pid,
+                  event: 'deliver',
+                  group: Buffer.from(one.group).toString(),
+                  node: one.node,
+                  pid: one.pid,
                   body: Uint8Array.from(Buffer.from(one.parts.join(''), 'latin1')),
                 },
           ),
@@ -309,7 +314,11 @@ describe('deliveries', () => {
     await vi.waitFor(() => expect(framedOne.frames).toHaveLength(2))
     expect(line).toHaveBeenCalledTimes(0)
     expect(framedOne.frames[1]).toEqual({
-      event: 'deliver', group: 'café', node: 7, pid: 0xffff_ffff, body: Uint8Array.of(97, 10, 255),
+      event: 'deliver',
+      group: 'café',
+      node: 7,
+      pid: 0xffff_ffff,
+      body: Uint8Array.of(97, 10, 255),
     })
     let text = ''
     const others = [2, 3].map(() => createConnection(socket).on('data', more => (text += more)))

@@ -70,7 +70,9 @@ export async function openMetrics(
   const all = Object.entries({ ...more, '/metrics': { type: 'text/plain; version=0.0.4', body: text } })
   const documents = new Map(all.map(([path, { type, body }]) => [path, { type, body: cached(body, clock) }]))
   const site = { documents, local: isLoopback(address) }
-  const http = createHttpServer({ maxHeaderSize: maxHeaderBytes }, (request, response) => answer(request, response, site))
+  const http = createHttpServer({ maxHeaderSize: maxHeaderBytes }, (request, response) =>
+    answer(request, response, site),
+  )
   http.on('clientError', (_, connection) => connection.destroy())
   /** The open sockets, oldest first, each with the function that cancels its timeout. */
   const sockets = new Map<Socket, () => void>()

@@ -15,15 +15,22 @@ const measured: Measured = {
     counters: { sent: 3, 'too short': 1 },
   },
   quorum: {
-    node: 1, provider: 'corosync_votequorum', quorate: true, flags: [],
-    expectedVotes: 5, highestExpected: 6, totalVotes: 4, quorum: 3,
+    node: 1,
+    provider: 'corosync_votequorum',
+    quorate: true,
+    flags: [],
+    expectedVotes: 5,
+    highestExpected: 6,
+    totalVotes: 4,
+    quorum: 3,
     members: [
       { node: 1, name: 'a"b\\c', votes: 3 },
       { node: 2, name: 'n2' },
     ],
   },
   tally: { steps: 9, tokens: 4, deliveries: 5, rings: 1, gathers: 1, quorumChanges: 1 },
-  address: '127.0.0.1', up: true,
+  address: '127.0.0.1',
+  up: true,
 }
 
 describe('the text of metrics', () => {

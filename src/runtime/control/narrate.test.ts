@@ -17,7 +17,9 @@ test('a node logs its events, logs each quorum verdict once, and reports the las
   )
   const hear = new Map([...told].map(([node, one]) => [node, listening([one])] as const))
   const sim = createSim({
-    nodes, seed: 1, world: { kind: 'links', links: calmLinks },
+    nodes,
+    seed: 1,
+    world: { kind: 'links', links: calmLinks },
     observe: (node, step) => hear.get(node)?.(step),
   })
   expect(told.get(1)?.status(sim.state(1))).toEqual({ phase: 'Gather' })
@@ -40,15 +42,29 @@ test('a node logs its events, logs each quorum verdict once, and reports the las
     'not quorate: 1 of 2 votes, quorum 2',
   ])
   expect(told.get(1)?.status(sim.state(1))).toEqual({
-    phase: 'Operational', ring: '1.d', members: [1],
-    quorate: false, expectedVotes: 2, quorum: 2, totalVotes: 1,
+    phase: 'Operational',
+    ring: '1.d',
+    members: [1],
+    quorate: false,
+    expectedVotes: 2,
+    quorum: 2,
+    totalVotes: 1,
   })
 })
 
 test('a status prints in columns, also of a node that knows nothing yet', () => {
   const known: Status = {
-    node: 2, incarnation: 1, uptime: 12_345, phase: 'Operational', ring: '1.d', members: [1, 2], quorate: true,
-    expectedVotes: 3, quorum: 2, totalVotes: 2, counters: { received: 7, 'too short': 1 },
+    node: 2,
+    incarnation: 1,
+    uptime: 12_345,
+    phase: 'Operational',
+    ring: '1.d',
+    members: [1, 2],
+    quorate: true,
+    expectedVotes: 3,
+    quorum: 2,
+    totalVotes: 2,
+    counters: { received: 7, 'too short': 1 },
   }
   expect(printStatus(known)).toBe(
     [

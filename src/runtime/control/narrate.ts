@@ -153,8 +153,12 @@ function currentVotes(node: Node, state: NodeState): Partial<Status> {
   // Before the first verdict there is no earlier ring.
   if (verdict.members.size === 0) return { quorate: false }
   return {
-    ...named(verdict), quorate: verdict.quorate, ...(undecided && { synchronising: named(undecided) }),
-    expectedVotes: expected, quorum, totalVotes: total,
+    ...named(verdict),
+    quorate: verdict.quorate,
+    ...(undecided && { synchronising: named(undecided) }),
+    expectedVotes: expected,
+    quorum,
+    totalVotes: total,
   }
 }
 

@@ -44,9 +44,7 @@ export class Quota {
   mayAnswer(consumer: Consumer): boolean {
     const own = consumer.unread()
     if (own <= allowance) return true
-    return (
-      own <= maxUnread.client && [...this.#consumers].reduce((sum, one) => sum + one.unread(), 0) <= maxUnread.all
-    )
+    return own <= maxUnread.client && [...this.#consumers].reduce((sum, one) => sum + one.unread(), 0) <= maxUnread.all
   }
 
   /** Whether more of the client's large request may be read. If not, `beginTurn` is called later. */

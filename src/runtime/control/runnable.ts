@@ -2,7 +2,7 @@ import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { MAX_MESSAGE } from '../../formats/knet/frame.ts'
-import { whyNotKnet, spokenKnet } from '../ring/knet/settings.ts'
+import { spokenKnet, whyNotKnet } from '../ring/knet/settings.ts'
 import { largestUdp } from './configure.ts'
 
 /** The longest delay of Node's timers. */

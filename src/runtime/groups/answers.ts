@@ -4,7 +4,10 @@ import type { NodeStep, Stack } from '../../core/stack.ts'
 export type Answer = { readonly result: string } | { readonly error: string }
 
 /** Submits messages in order until one is refused. `taken` counts the accepted ones. */
-export function submitAll(bodies: readonly string[], submit: (body: string) => Answer): Answer & { readonly taken: number } {
+export function submitAll(
+  bodies: readonly string[],
+  submit: (body: string) => Answer,
+): Answer & { readonly taken: number } {
   let taken = 0
   for (const body of bodies) {
     const answer = submit(body)

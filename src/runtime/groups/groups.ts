@@ -11,7 +11,7 @@ import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
 import type { GroupRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
-import { submitAll, type Answer } from './answers.ts'
+import { type Answer, submitAll } from './answers.ts'
 import type { Listener } from './listeners.ts'
 
 /** Connects this node's clients of process groups to `spec/cpg.mu`. */

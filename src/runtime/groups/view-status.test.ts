@@ -30,7 +30,9 @@ function cluster(ids: readonly NodeId[]) {
   const of = (id: NodeId) =>
     told.get(id) as { hear: ReturnType<typeof listening>; lines: string[]; node: (typeof nodes)[number] }
   const sim = createSim({
-    nodes, seed: 1, world: { kind: 'links', links: calmLinks },
+    nodes,
+    seed: 1,
+    world: { kind: 'links', links: calmLinks },
     observe: (id, step) => of(id).hear(step),
   })
   return {
@@ -72,7 +74,10 @@ test('a node reports its open view, the reason for a blocked one, and which proc
 
 test('a status shows the group, and which nodes have reported state', () => {
   const views: ViewStatus = {
-    group: 'db', phase: 'exchanging', standing: 'active', waitsFor: [3],
+    group: 'db',
+    phase: 'exchanging',
+    standing: 'active',
+    waitsFor: [3],
     view: { lineage: '1.d/1', generation: 2, members: [1, 2, 3] },
     reports: [
       { node: 1, standing: 'active', view: { lineage: '1.d/1', generation: 2 } },

@@ -42,7 +42,8 @@ export function viewStatus({ stack, contexts }: Node, state: NodeState): ViewSta
   if (!filter || config === undefined || config.group === null) return undefined
   const { phase, reason, standing, view } = filter
   const reports = [...filter.reports].map(([node, report]) => ({
-    node, standing: lower(report.standing) as ViewStatus['standing'],
+    node,
+    standing: lower(report.standing) as ViewStatus['standing'],
     ...(report.view && { view: viewName(report.view.id) }),
   }))
   const reported = new Set(reports.map(one => one.node))

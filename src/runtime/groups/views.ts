@@ -6,7 +6,7 @@ import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
 import type { ViewRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
-import { submitAll, refusalOf, type Answer } from './answers.ts'
+import { type Answer, refusalOf, submitAll } from './answers.ts'
 import type { Listener } from './listeners.ts'
 import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
 
@@ -104,7 +104,9 @@ function signalOf(client: number, request: Exclude<ViewRequest, { readonly do: '
         generation: remembers.generation,
       }
       return rec({
-        kind: 'ViewJoin', client, group: latin1(groupBytes(request.group) as Buffer),
+        kind: 'ViewJoin',
+        client,
+        group: latin1(groupBytes(request.group) as Buffer),
         view: view ? rec(view) : null,
       })
     }

@@ -51,7 +51,8 @@ test('a node whose trace has no room for its first or last line halts, and says 
   const typed = program?.modules.get('m')?.machines[0]
   if (!program || !typed) throw new Error('no machine')
   const node = {
-    stack: { name: 'S', machines: [interpretMachine(typed, program)] }, self: 1,
+    stack: { name: 'S', machines: [interpretMachine(typed, program)] },
+    self: 1,
     contexts: [{ self: 1, config: {} }],
   }
   const hostOf = (name: string) => {

@@ -19,7 +19,12 @@ interface CounterState {
 /** Counts `Up` on disk and `Look` in memory. `Bad` causes a runtime error. `Up` arms `tick`, and `Look` disarms it. */
 const counter: AnyMachine = {
   kind: 'machine',
-  name: 'Counter', module: 'counter', hash: '0', config: [], phases: [], sites: [],
+  name: 'Counter',
+  module: 'counter',
+  hash: '0',
+  config: [],
+  phases: [],
+  sites: [],
   state: [
     { name: 'count', shape: int, durable: true },
     { name: 'seen', shape: int, durable: false },

@@ -122,13 +122,16 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
   function sendEarly(step: Pick<NodeStep, 'state' | 'effects'>): void {
     if (earlyEffects >= 0) return
     earlyEffects = kept && sameDurable(kept, step.state) ? step.effects.length : 0
-    for (const { machine, effect } of step.effects.slice(0, earlyEffects)) if (effect.kind === 'send') perform(machine, effect)
+    for (const { machine, effect } of step.effects.slice(0, earlyEffects))
+      if (effect.kind === 'send') perform(machine, effect)
   }
 
   /** Adds the step's timer readings to the recorded input, because a replay has no clock. */
   function withTimerReadings(outside: OutsideInput): OutsideInput {
     const { input } = outside
-    return timerReadings.length === 0 || input.kind === 'start' ? outside : { ...outside, input: { ...input, left: timerReadings } }
+    return timerReadings.length === 0 || input.kind === 'start'
+      ? outside
+      : { ...outside, input: { ...input, left: timerReadings } }
   }
 
   function left(machine: number, timer: Named): number {

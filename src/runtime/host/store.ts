@@ -6,7 +6,7 @@ import { decodeKept, encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Files, realFiles, replaceFile } from './files.ts'
 import { PortError } from './host.ts'
-import { beginJournal, type Journal, journalFile, replayJournal, type CommitRecord } from './journal.ts'
+import { beginJournal, type CommitRecord, type Journal, journalFile, replayJournal } from './journal.ts'
 
 /** The stored data that a node finds when it starts. */
 export interface LoadedState {
@@ -83,15 +83,22 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     const slotInUse = plain ? undefined : readContent(files, file)?.journal?.slot
     plain = false
     const large = state !== undefined && snapshot.length > journalThreshold
-    journal = large ? beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot }) : undefined
-    replaceFile(files, file, withChecksum(journal ? { ...head, journal: journal.commitRecord() } : { ...head, kept: stored }))
+    journal = large
+      ? beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot })
+      : undefined
+    replaceFile(
+      files,
+      file,
+      withChecksum(journal ? { ...head, journal: journal.commitRecord() } : { ...head, kept: stored }),
+    )
     if (slotInUse) files.write(journalFile(file, slotInUse), '')
     plain = !large
   }
 
   function save(state: NodeState | undefined): void {
     try {
-      if (state && journal?.add(state)) replaceFile(files, file, withChecksum({ ...head, journal: journal.commitRecord() }))
+      if (state && journal?.add(state))
+        replaceFile(files, file, withChecksum({ ...head, journal: journal.commitRecord() }))
       else writeSnapshot(state)
     } catch (error) {
       journal = undefined
@@ -126,8 +133,11 @@ function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): 
   if (version !== 1 && version !== 2) throw new StoreError(file, `is of version ${version}, not 1 or 2`)
   if (content.node !== self) throw new StoreError(file, `belongs to node ${content.node}, not to node ${self}`)
   const journalPath = journal && journalFile(file, journal.slot)
-  const found = journalPath ? (replayJournal(readText(files, journalPath, 3 * maxStateBytes) ?? '', journal) as Stored) : content.kept
-  if (found === undefined) return handleDamage(file, `${journalPath} is missing or does not match its checksum`, options)
+  const found = journalPath
+    ? (replayJournal(readText(files, journalPath, 3 * maxStateBytes) ?? '', journal) as Stored)
+    : content.kept
+  if (found === undefined)
+    return handleDamage(file, `${journalPath} is missing or does not match its checksum`, options)
   if (found === null) return { incarnation: content.lives }
   const stored = adapt(found)
   if (typeof stored === 'string') throw new MisfitError(file, stored)

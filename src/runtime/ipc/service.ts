@@ -41,7 +41,11 @@ export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
   const status: Service = { status: () => ({ ipc: connections.counts() }) }
   host.serve([status, ...libraries])
   for (const library of libraries) {
-    const close = openServer(qb, { name: library.name, admit, serveChannel: channel => connections.serveChannel(library, channel) })
+    const close = openServer(qb, {
+      name: library.name,
+      admit,
+      serveChannel: channel => connections.serveChannel(library, channel),
+    })
     daemon.serve([{ close }])
   }
 }

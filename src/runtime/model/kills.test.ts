@@ -105,7 +105,12 @@ class Cluster {
         if (id === this.#victim && this.#answersLeft-- > 0) node.signal({ kind: 'Noted' })
       })
     const state = path.join(this.#root, folder)
-    const life = new Incarnation(this.#model, nodeOf(this.#model, id), { send, close: async () => {} }, { node: id, state })
+    const life = new Incarnation(
+      this.#model,
+      nodeOf(this.#model, id),
+      { send, close: async () => {} },
+      { node: id, state },
+    )
     this.#lives.set(id, { life, node: life.start(app) })
   }
 

@@ -18,7 +18,9 @@ async function cluster(name: string) {
   const logged: string[] = []
   onTestFinished(() => rmSync(state, { recursive: true }))
   return {
-    model, state, logged,
+    model,
+    state,
+    logged,
     port: (node: number) => Number(addresses[node]?.split(':')[1]),
     start: async (node: number, options: Partial<RunOptions> = {}, of: Model = model) => {
       const running = await runNode(of, { node, state, addresses, log: text => logged.push(text), ...options })

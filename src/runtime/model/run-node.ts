@@ -24,7 +24,7 @@ import { activate, type Linked, type Model, nodeOf } from './model.ts'
 import { type AddressOptions, addressText, resolveNodes } from './network/addresses.ts'
 import { type Network, openNetwork } from './network/network.ts'
 import { type Protocol, protocolOf } from './network/transport.ts'
-import { signalsToRing, ringCodec, ringNode, signalsFromRing } from './ring-views.ts'
+import { ringCodec, ringNode, signalsFromRing, signalsToRing } from './ring-views.ts'
 
 export interface RunOptions<Of extends Model = Model> extends AddressOptions {
   /** The id of the model's node to run. */
@@ -61,7 +61,11 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
   let incarnation: Incarnation
   // Bind the port before touching the state: binding fails if this node is already running.
   const network = await openNetwork({
-    ...resolved, self, model: name, protocol, log,
+    ...resolved,
+    self,
+    model: name,
+    protocol,
+    log,
     codec: world.views ? ringCodec : linked.codec,
     deliver: (from, message) => incarnation.deliver(from, message),
     lost: peer => world.notice && incarnation.notify(signalOf(world.notice, [peer])),
@@ -73,7 +77,9 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
     const remedy = error instanceof MisfitError ? '; convert it with `migrate`, or remove it to start afresh' : ''
     throw new SetupError(messageOf(error) + remedy, { cause: error })
   }
-  log(`runs ${node.stack.name} of ${name} on ${protocol} ${addressText(resolved.listen)}, state in ${incarnation.store.file}`)
+  log(
+    `runs ${node.stack.name} of ${name} on ${protocol} ${addressText(resolved.listen)}, state in ${incarnation.store.file}`,
+  )
   return incarnation.start(options.app as App | undefined) as unknown as RunningNode<Of>
 }
 
@@ -126,13 +132,19 @@ export class Incarnation {
     this.#trace = options.trace === undefined ? undefined : openTrace(options.trace)
     try {
       this.store = openDurable(folder, node, options.migrate)
-      this.host = this.#createHost(node, this.store, { record: this.#trace?.record, observe: step => this.#observe(step) })
+      this.host = this.#createHost(node, this.store, {
+        record: this.#trace?.record,
+        observe: step => this.#observe(step),
+      })
     } catch (error) {
       this.#trace?.close()
       throw error
     }
     this.#app = hostApp(model, node, {
-      now, after: soonOrAfter, random: this.#random, state: this.host.state,
+      now,
+      after: soonOrAfter,
+      random: this.#random,
+      state: this.host.state,
       hear: signal => this.#signalFromApp(signal),
       handOver: acts => this.#queue.handOver(acts),
       failed: thrown => this.#fail(thrown),
@@ -163,12 +175,17 @@ export class Incarnation {
     return createHost(
       node,
       {
-        now, save, choose: this.#random.between, ...ports,
+        now,
+        save,
+        choose: this.#random.between,
+        ...ports,
         after: (ms, fire) => after(ms, () => this.#queue.input(fire)),
         send: (to, message) => this.#queue.send(() => this.#network.send(to, message)),
       },
       {
-        incarnation: kept.incarnation, changes: true, model: this.#model.name,
+        incarnation: kept.incarnation,
+        changes: true,
+        model: this.#model.name,
         ...(kept.state && { kept: kept.state }),
         onHalt: why => this.#end(why),
       },

@@ -26,7 +26,12 @@ interface FailCount {
   readonly at: number
 }
 
-const executionStatuses: Readonly<Record<string, string>> = { 1: 'Cancelled', 2: 'Timed Out', 4: 'Error', 7: 'Not installed' }
+const executionStatuses: Readonly<Record<string, string>> = {
+  1: 'Cancelled',
+  2: 'Timed Out',
+  4: 'Error',
+  7: 'Not installed',
+}
 /** Exit codes that do not make a probe a failed action. The resource list shows the last two. */
 const probeResults = [0, 7, 8, 2, 5]
 

@@ -40,7 +40,18 @@ function shownPrimitives(status: Status): readonly Resource[] {
   return allPrimitives(status.work).flatMap(id => (isShown(status, id) ? [resourceAt(status.work, id)] : []))
 }
 
-function failureOf({ resource, node, task, interval, code, result, executionStatus, reason, call, at }: FailedAction): Tag {
+function failureOf({
+  resource,
+  node,
+  task,
+  interval,
+  code,
+  result,
+  executionStatus,
+  reason,
+  call,
+  at,
+}: FailedAction): Tag {
   return tag('failure', {
     op_key: `${resource}_${task}_${interval}`,
     node,

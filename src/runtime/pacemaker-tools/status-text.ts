@@ -107,7 +107,10 @@ function fencingSections({ fencing, events }: TextOptions): readonly (readonly [
     newest.slice(0, at).some(one => one.target === event.target && one.status !== 'pending')
   const lines = (wanted: (event: FencingEvent, at: number) => boolean) => newest.filter(wanted).map(statusLine)
   return [
-    ['Failed Fencing Actions', lines((one, at) => one.status === 'failed' && (fencing === 3 || !isSuperseded(one, at)))],
+    [
+      'Failed Fencing Actions',
+      lines((one, at) => one.status === 'failed' && (fencing === 3 || !isSuperseded(one, at))),
+    ],
     fencing === 1
       ? ['Pending Fencing Actions', lines(one => one.status === 'pending')]
       : ['Fencing History', lines(one => one.status !== 'failed')],

@@ -30,8 +30,13 @@ const timeout = optional(integer(1, 86_400_000))
 export const operatorVerbs = {
   /** One change of the CIB. `null` deletes a value. */
   'resources-edit': {
-    action, resource: optional(word), node, promoted: optional(flag), values: optional(values),
-    epoch: optional(epoch), dryRun: optional(flag),
+    action,
+    resource: optional(word),
+    node,
+    promoted: optional(flag),
+    values: optional(values),
+    epoch: optional(epoch),
+    dryRun: optional(flag),
   },
   /** Answers when the cluster has reacted to all earlier requests, and is idle. */
   'resources-wait': { timeout },

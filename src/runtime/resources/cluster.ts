@@ -163,6 +163,8 @@ function withMembers(root: Element, members: readonly Member[]): Element {
     .map(({ id, name }) => ({ name: 'node', attributes: { id: String(id), uname: name }, children: [], line, column }))
   const all = { name: 'nodes', attributes: {}, line, column, children: [...(nodes?.children ?? []), ...added] }
   const others = configuration.children.filter(one => one !== nodes)
-  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !stateAttributes.includes(name)))
+  const attributes = Object.fromEntries(
+    Object.entries(root.attributes).filter(([name]) => !stateAttributes.includes(name)),
+  )
   return { ...root, attributes, children: [{ ...configuration, children: [all, ...others] }] }
 }

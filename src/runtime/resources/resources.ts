@@ -49,7 +49,12 @@ export interface Resources extends Service {
 }
 
 /** Adds the requests of Pacemaker's tools to the service's own. */
-export type WithTools = (handlers: Handlers, editor: Editor, options: RequestsOptions, context: Surroundings) => Handlers
+export type WithTools = (
+  handlers: Handlers,
+  editor: Editor,
+  options: RequestsOptions,
+  context: Surroundings,
+) => Handlers
 
 interface ResourcesOptions extends RequestsOptions {
   readonly folder: string

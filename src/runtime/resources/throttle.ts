@@ -1,7 +1,7 @@
 import type { Clock } from '../host/clock.ts'
+import { cancelled, cancelsMonitors } from './agents/action-queue.ts'
 import type { Ended, Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
-import { cancelled, cancelsMonitors } from './agents/action-queue.ts'
 
 /**
  * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane

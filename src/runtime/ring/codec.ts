@@ -90,16 +90,24 @@ function packetOf(message: Any, from: NodeId): Packet {
       return mcastOf(message.of)
     case 'Join':
       return {
-        kind: 'Join', header: message.leaving ? { ...header, nodeid: 0 } : header, systemFrom: from,
-        ringSeq: message.ringSeq, procList: [...message.proc],
+        kind: 'Join',
+        header: message.leaving ? { ...header, nodeid: 0 } : header,
+        systemFrom: from,
+        ringSeq: message.ringSeq,
+        procList: [...message.proc],
         failedList: leaverLast(message.failed, message.leaving ? from : 0),
       }
     case 'CommitToken': {
       const addr = [...(message.members as List<NodeId>)]
       const entries = [...(message.entries as List<Any>)]
       return {
-        kind: 'CommitToken', header, ring, tokenSeq: message.hop, retransFlg: message.moreOld ? 1 : 0,
-        membIndex: message.index, addr,
+        kind: 'CommitToken',
+        header,
+        ring,
+        tokenSeq: message.hop,
+        retransFlg: message.moreOld ? 1 : 0,
+        membIndex: message.index,
+        addr,
         membList: addr.map((_, i) => {
           const one = entries[i]
           if (!one) return { ring: { rep: 0, seq: 0 }, aru: 0, highDelivered: 0, receivedFlg: 0 }
@@ -201,10 +209,10 @@ function messageOf(packet: Packet): Decoded {
       const nodes = (all: readonly number[], at: number) => setOf(all.map((id, i) => node(id, at + 4 * i)))
       return fromSender(systemFrom, 13, {
         kind: 'Join',
-          proc: nodes(procList, 33),
-          failed: nodes(failedList, 33 + 4 * procList.length),
-          ringSeq: sequence(ringSeq, 25),
-          leaving: header.nodeid === 0,
+        proc: nodes(procList, 33),
+        failed: nodes(failedList, 33 + 4 * procList.length),
+        ringSeq: sequence(ringSeq, 25),
+        leaving: header.nodeid === 0,
       })
     }
     case 'CommitToken': {
@@ -212,17 +220,22 @@ function messageOf(packet: Packet): Decoded {
       // Entries beyond the index are there, but not filled in yet.
       const entries = membList.slice(0, membIndex).map((one, i) =>
         rec({
-          oldRing: ringOf(one.ring, 41 + 4 * addr.length + 24 * i), aru: one.aru, delivered: one.highDelivered,
+          oldRing: ringOf(one.ring, 41 + 4 * addr.length + 24 * i),
+          aru: one.aru,
+          delivered: one.highDelivered,
           received: one.receivedFlg !== 0,
         }),
       )
       if (addr.some((one, i) => i > 0 && one <= (addr[i - 1] as number)))
         throw new Malformed('members not ascending', 41)
       return fromSender(packet.header.nodeid, 5, {
-        kind: 'CommitToken', ring: ringOf(packet.ring, 17), hop: tokenSeq, moreOld: packet.retransFlg !== 0,
+        kind: 'CommitToken',
+        ring: ringOf(packet.ring, 17),
+        hop: tokenSeq,
+        moreOld: packet.retransFlg !== 0,
         members: new List(addr.map((id, i) => node(id, 41 + 4 * i))),
-          entries: new List(entries),
-          index: membIndex,
+        entries: new List(entries),
+        index: membIndex,
       })
     }
     case 'MergeDetect':

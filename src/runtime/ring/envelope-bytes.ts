@@ -64,8 +64,11 @@ export function readHello(key: Authkey, bytes: Buffer): Content | undefined {
   const nonce = (at: number) => bytes.toString('latin1', at, at + size.nonce)
   const some = (text: string) => (text === none ? null : text)
   return make<Content>({
-    kind: 'Hello', receiver: bytes.readUInt32BE(12), session: nonce(16),
-    challenge: some(nonce(32)), answer: some(nonce(48)),
+    kind: 'Hello',
+    receiver: bytes.readUInt32BE(12),
+    session: nonce(16),
+    challenge: some(nonce(32)),
+    answer: some(nonce(48)),
   })
 }
 

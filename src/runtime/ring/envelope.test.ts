@@ -29,8 +29,12 @@ function network(cipher: Cipher = 'aes256') {
     start(self: number, keys: readonly Authkey[] = [keyOf(1)]): Envelope {
       const r = random(++lives)
       const made = createEnvelope({
-        self, keys, cipher, peers: [1, 2, 3],
-        randomBytes: size => Uint8Array.from({ length: size }, () => r.between(0, 255)), now: () => now,
+        self,
+        keys,
+        cipher,
+        peers: [1, 2, 3],
+        randomBytes: size => Uint8Array.from({ length: size }, () => r.between(0, 255)),
+        now: () => now,
         greet: (to, bytes) => {
           carried.push({ to, bytes })
           pending.push(() => void nodes.get(to)?.open(bytes))
@@ -60,14 +64,17 @@ function acquainted(cipher?: Cipher) {
 const sealed = (by: Envelope, to: number, text: string) => by.seal(to, hello(text)) as Uint8Array
 
 describe('an envelope', () => {
-  test.each(['aes128', 'aes192', 'aes256'] as const)('with %s works in both directions, and adds its declared overhead', cipher => {
-    const { one, two } = acquainted(cipher)
-    const bytes = sealed(one, 2, 'a token')
-    expect(bytes.length).toBe(overhead + 7)
-    expect(Buffer.from(bytes).includes('token')).toBe(false)
-    expect(textOf(two.open(bytes))).toBe('1: a token')
-    expect(textOf(one.open(sealed(two, 1, 'another')))).toBe('2: another')
-  })
+  test.each(['aes128', 'aes192', 'aes256'] as const)(
+    'with %s works in both directions, and adds its declared overhead',
+    cipher => {
+      const { one, two } = acquainted(cipher)
+      const bytes = sealed(one, 2, 'a token')
+      expect(bytes.length).toBe(overhead + 7)
+      expect(Buffer.from(bytes).includes('token')).toBe(false)
+      expect(textOf(two.open(bytes))).toBe('1: a token')
+      expect(textOf(one.open(sealed(two, 1, 'another')))).toBe('2: another')
+    },
+  )
 
   test('is accepted once, and only by its receiver', () => {
     const { net, one, two } = acquainted()

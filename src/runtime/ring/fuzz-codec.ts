@@ -19,7 +19,11 @@ export function fuzzCodec(codec: Codec, n: number, seed: number): FuzzResult {
   const refused: Record<string, number> = {}
   let accepted = 0
   for (let i = 0; i < n; i++) {
-    const bytes = r.chance(0.1) ? noise(r) : r.chance(0.2) ? validDatagram(codec, r) : mutate(validDatagram(codec, r), r)
+    const bytes = r.chance(0.1)
+      ? noise(r)
+      : r.chance(0.2)
+        ? validDatagram(codec, r)
+        : mutate(validDatagram(codec, r), r)
     const decoded = codec.decode(bytes)
     if ('refused' in decoded) {
       refused[decoded.refused] = (refused[decoded.refused] ?? 0) + 1

@@ -2,7 +2,7 @@ import { createSocket, type Socket, type SocketOptions } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import type { NodeId } from '../../core/machine.ts'
 import { type Counters, counters } from './counters.ts'
-import { type Datagrams, batchedDatagrams, plainDatagrams } from './datagrams.ts'
+import { batchedDatagrams, type Datagrams, plainDatagrams } from './datagrams.ts'
 import { loadMmsg } from './mmsg.ts'
 
 /** Which traffic with a node is dropped: incoming, outgoing or both. */
@@ -104,7 +104,10 @@ export async function bindEndpoint(
   const socket = createSocket({ type: `udp${family}`, lookup })
   await bind(socket, port, address)
   growBuffers(socket, buffers)
-  return endpoint({ socket, datagrams: mmsg ? batchedDatagrams(socket, port, mmsg) : plainDatagrams(socket, port) }, addresses)
+  return endpoint(
+    { socket, datagrams: mmsg ? batchedDatagrams(socket, port, mmsg) : plainDatagrams(socket, port) },
+    addresses,
+  )
 }
 
 function bind(socket: Socket, port: number, address: string): Promise<void> {

@@ -44,7 +44,12 @@ async function peers(port: number, envelope?: UdpOptions['envelope'][]): Promise
       void got.push({ from, seq: (message as unknown as { ring: { seq: number } }).ring.seq })
     const sealing = envelope?.[self - 1]
     const transport = await openUdp({
-      self, port, addresses, blockUnlisted: true, codec, deliver,
+      self,
+      port,
+      addresses,
+      blockUnlisted: true,
+      codec,
+      deliver,
       ...(sealing && { envelope: sealing }),
     })
     open.push(transport)

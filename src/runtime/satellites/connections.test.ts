@@ -49,8 +49,14 @@ const kernel = 16 * 2 ** 20
 async function satellite() {
   const [count, heard] = [counters(), [] as string[]]
   const server = await openSatelliteServer({
-    self: ends.satellite, address, port: 0, key: () => key, codecs, counters: count,
-    deliver: (_, { kind }) => heard.push(kind), lost: (_, why) => heard.push(why),
+    self: ends.satellite,
+    address,
+    port: 0,
+    key: () => key,
+    codecs,
+    counters: count,
+    deliver: (_, { kind }) => heard.push(kind),
+    lost: (_, why) => heard.push(why),
   })
   onTestFinished(server.close)
   const dial = () => owned(createConnection(server.port, address))
@@ -138,8 +144,13 @@ async function parent() {
   await once(server, 'listening')
   const listed = new Map([[ends.satellite, { address, port: (server.address() as AddressInfo).port } as SatelliteConf]])
   const links = createParentLinks({
-    self: ends.parent, key: () => key, satellites: () => listed, codecs, counters: count,
-    deliver: () => undefined, lost: (_, why) => lost.push(why),
+    self: ends.parent,
+    key: () => key,
+    satellites: () => listed,
+    codecs,
+    counters: count,
+    deliver: () => undefined,
+    lost: (_, why) => lost.push(why),
   })
   const send = (kind: string) => links.send(ends.satellite, { kind } as Named)
   send('Hello')

@@ -78,8 +78,11 @@ export function createFollower(
       const { ring, members, quorate } = (signal as QuorumForwarded).verdict
       const before = JSON.stringify(quorum)
       quorum = {
-        node: self, provider: satelliteProvider, ...(members.size > 0 && { ring: ringName(ring) }),
-        quorate, members: [...members].map(node => ({ node })),
+        node: self,
+        provider: satelliteProvider,
+        ...(members.size > 0 && { ring: ringName(ring) }),
+        quorate,
+        members: [...members].map(node => ({ node })),
       }
       const line = JSON.stringify(quorum)
       if (line !== before) for (const client of watchers) notify(client, line)

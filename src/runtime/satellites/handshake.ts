@@ -72,15 +72,24 @@ function proof(key: Authkey, who: string, ...parts: readonly Uint8Array[]): Buff
 }
 
 /** Derives the session keys of this connection, one for each direction. */
-export function deriveCiphers(side: keyof Ends, key: Authkey, ends: Ends, greeted: Buffer, answered: Buffer): SessionCiphers {
+export function deriveCiphers(
+  side: keyof Ends,
+  key: Authkey,
+  ends: Ends,
+  greeted: Buffer,
+  answered: Buffer,
+): SessionCiphers {
   const sessions = {
     parent: greeted.toString('latin1', 17),
     satellite: answered.toString('latin1', 0, nonceSize),
   }
   const between = (from: keyof Ends, to: keyof Ends) =>
     direction('aes256', key, {
-      key: key.id, sender: ends[from], receiver: ends[to],
-      sending: sessions[from], receiving: sessions[to],
+      key: key.id,
+      sender: ends[from],
+      receiver: ends[to],
+      sending: sessions[from],
+      receiving: sessions[to],
     })
   const other = side === 'parent' ? 'satellite' : 'parent'
   return { out: between(side, other), into: between(other, side) }
@@ -91,7 +100,12 @@ export interface Authenticated extends Ends {
 }
 
 /** Runs the parent's side of the handshake on an outgoing connection. On failure it closes the socket and rejects. */
-export function authenticateSatellite(socket: Socket, key: Authkey, ends: Ends, nonce: Uint8Array): Promise<Authenticated> {
+export function authenticateSatellite(
+  socket: Socket,
+  key: Authkey,
+  ends: Ends,
+  nonce: Uint8Array,
+): Promise<Authenticated> {
   return withTimeout(socket, async () => {
     const greeted = greeting(key, ends, nonce)
     socket.write(greeted)
@@ -104,7 +118,12 @@ export function authenticateSatellite(socket: Socket, key: Authkey, ends: Ends, 
 }
 
 /** Runs the satellite's side of the handshake. On failure it closes the socket and rejects. */
-export function authenticateParent(socket: Socket, key: Authkey, self: NodeId, nonce: Uint8Array): Promise<Authenticated> {
+export function authenticateParent(
+  socket: Socket,
+  key: Authkey,
+  self: NodeId,
+  nonce: Uint8Array,
+): Promise<Authenticated> {
   return withTimeout(socket, async () => {
     const greeted = await read(socket, sizes.greeting)
     const ends = readGreeting(key, greeted)

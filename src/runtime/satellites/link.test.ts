@@ -35,8 +35,10 @@ function end(side: 'parent' | 'satellite', stuck = false) {
   const write = (bytes: Buffer, _: unknown, done: () => void) => void (sent.push(bytes) && (stuck || done()))
   const socket = Object.assign(new Duplex({ read: () => undefined, write }), { setNoDelay: () => undefined })
   const link = new Link({
-    socket: socket as unknown as Socket, ciphers: deriveCiphers(side, key, ends, greeted, answered),
-    take: bytes => received.push(Buffer.from(bytes).toString()), closed: one => why.push(one),
+    socket: socket as unknown as Socket,
+    ciphers: deriveCiphers(side, key, ends, greeted, answered),
+    take: bytes => received.push(Buffer.from(bytes).toString()),
+    closed: one => why.push(one),
   })
   return { link, socket, sent, received, why }
 }

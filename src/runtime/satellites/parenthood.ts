@@ -63,7 +63,10 @@ export function parentService(node: Node, parenthood: Parenthood, ports: ParentP
   if (!parent) throw new TypeError(`${node.stack.name} has no satellites`)
   let { listing } = parenthood
   const links = createParentLinks({
-    self: node.self, key: () => listing.key, satellites: () => listing.file.satellites, counters,
+    self: node.self,
+    key: () => listing.key,
+    satellites: () => listing.file.satellites,
+    counters,
     codecs: { out: codecOf(parenthood.satellite), into: codecOf(receiverIn(node.stack, parentEnd)) },
     deliver: (from, message) => void host()?.deliver(from, message),
     lost: (peer: NodeId, why) => {

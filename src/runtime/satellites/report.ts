@@ -43,8 +43,10 @@ export function reportOf(state: ParentState, file: SatellitesFile, ring: readonl
   const satellites = [...state.known].map(([node, known]): SatelliteRow => {
     const { name, address, port, parents = [] } = file.satellites.get(node) ?? {}
     const listed = {
-      node, ...(name !== undefined && { name }),
-      ...(address !== undefined && port !== undefined && { address, port }), preferred: parents,
+      node,
+      ...(name !== undefined && { name }),
+      ...(address !== undefined && port !== undefined && { address, port }),
+      preferred: parents,
     }
     const parent = parentOf(known)
     if (parent === null)
@@ -55,7 +57,9 @@ export function reportOf(state: ParentState, file: SatellitesFile, ring: readonl
   const parents = ring.map(({ id, name }): ParentRow => {
     const capacity = file.capacities.get(id)
     return {
-      node: id, ...(name !== undefined && { name }), member: state.members.has(id),
+      node: id,
+      ...(name !== undefined && { name }),
+      member: state.members.has(id),
       ...(capacity !== undefined && { capacity }),
       drained: state.drained.has(id),
       satellites: loads.get(id) ?? 0,

@@ -91,7 +91,10 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
       await (await import('../ipc/service.ts')).serveCorosyncIpc({ daemon, host, satellite: configured })
     // The server opens last: a host that has not started yet would drop a parent's `Hello`, and the parent would wait for ever.
     server = await openSatelliteServer({
-      self: node.self, address: conf.address, port: conf.port, counters: count,
+      self: node.self,
+      address: conf.address,
+      port: conf.port,
+      counters: count,
       key: () => configured.listing().key,
       codecs: { out: codecOf(options.parent), into: codecOf(receiverIn(node.stack, satelliteEnd)) },
       deliver: (from, message) => void host?.deliver(from, message),

@@ -45,7 +45,9 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
     const { parent, ciphers } = await authenticateParent(socket, key(), self, randomBytes(32))
     links.get(parent)?.finish()
     const link: Link = new Link({
-      socket, ciphers, backlog,
+      socket,
+      ciphers,
+      backlog,
       take: bytes => {
         const message = codecs.into.decode(bytes)
         if (!message) {

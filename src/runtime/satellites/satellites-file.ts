@@ -50,7 +50,8 @@ export function isCorosyncConf(file: string): boolean {
 export function readSatellitesFile(file: string): SatellitesFile | Mistakes {
   let text: string
   try {
-    if (statSync(file).size > maxFileSize) return { wrong: [`${file}: a satellites file must not exceed ${maxFileSize} bytes`] }
+    if (statSync(file).size > maxFileSize)
+      return { wrong: [`${file}: a satellites file must not exceed ${maxFileSize} bytes`] }
     text = readFileSync(file, 'utf8')
   } catch (error) {
     return { wrong: [`${file}: cannot be read: ${(error as Error).message}`] }

@@ -17,7 +17,10 @@ export function steeringService(hear: Host['hear'], log: Log, nameOf: (id: NodeI
       const request = ++requests
       open.set(request, ({ moving, refusal }) => {
         const partly = moving.size > 0 ? `; ${moving.size} of them move` : ''
-        log('satellites', `${description}: ${refusal === null ? `${moving.size} satellites move` : `${refusal}${partly}`}`)
+        log(
+          'satellites',
+          `${description}: ${refusal === null ? `${moving.size} satellites move` : `${refusal}${partly}`}`,
+        )
         resolve(refusal === null ? { moving: [...moving] } : { error: `cannot ${description}: ${refusal}${partly}` })
       })
       hear(rec({ kind: 'SteerSatellites', request, steering: rec(steering) }))

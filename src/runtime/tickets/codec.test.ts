@@ -53,8 +53,11 @@ const messages = fc.oneof(
     offer,
   }),
   fc.record({
-    kind: fc.constant('Rejected'), result: fc.constantFrom('TermOutdated', 'TermStillValid', 'YouOutdated'),
-    leader, term, validFor,
+    kind: fc.constant('Rejected'),
+    result: fc.constantFrom('TermOutdated', 'TermStillValid', 'YouOutdated'),
+    leader,
+    term,
+    validFor,
   }),
 )
 const run = { seed: 1, numRuns: 500 }

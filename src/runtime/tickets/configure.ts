@@ -41,7 +41,13 @@ export function ticketNode(
   const { expire, timeout, retries, acquireAfter, manual } = ticket
   const renewalFreq = renewalOf(ticket)
   const common = {
-    sites: ids('site'), arbitrators: ids('arbitrator'), renewalFreq, timeout, retries, reports, floating,
+    sites: ids('site'),
+    arbitrators: ids('arbitrator'),
+    renewalFreq,
+    timeout,
+    retries,
+    reports,
+    floating,
     addresses: mapOf(known.map(one => [one.id, one.address] as const)),
   }
   const positions = mapOf(known.map((one, i) => [one.id, i] as const))

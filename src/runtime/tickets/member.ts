@@ -69,7 +69,11 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
     steady: clock.now,
   })
   const network = await openNetwork(daemon, {
-    self, port, addresses, codec, ...(tls && { tls }),
+    self,
+    port,
+    addresses,
+    codec,
+    ...(tls && { tls }),
     deliver: (from, message) => void hosts.get((message as OfTicket).ticket)?.deliver(from, (message as OfTicket).of),
   })
   const site = options.cib && (await watchSite(daemon, options.cib, options.floating === true))

@@ -36,7 +36,9 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
   const kind = message.kind as keyof typeof commands
   const owner = ['RequestVote', 'Heartbeat', 'Update'].includes(kind) ? self : fields.leader
   const request = {
-    MyIndex: 'Stat', VoteFor: fields.leader === null ? '' : 'RVot', Rejected: 'RVot',
+    MyIndex: 'Stat',
+    VoteFor: fields.leader === null ? '' : 'RVot',
+    Rejected: 'RVot',
     Ack: requests[fields.request as keyof typeof requests],
   }
   const { offer } = message as { readonly offer?: Offer | null }
@@ -54,7 +56,10 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
   }
   const valid = Number(fields.validFor ?? 0)
   return {
-    from: self, cmd: commands[kind], ticket, leader: (owner as number | null | undefined) ?? noOne,
+    from: self,
+    cmd: commands[kind],
+    ticket,
+    leader: (owner as number | null | undefined) ?? noOne,
     request: request[kind as keyof typeof request] ?? '',
     options: Number(fields.round ?? fields.drained ?? fields.vacant ?? 0),
     reason: kind === 'Revoke' ? 'Admn' : fields.blank ? blank : (reasons[fields.reason as keyof typeof reasons] ?? ''),

@@ -65,7 +65,9 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
   const outlet = createOutlet()
   const receivers: { ticket?: Receive; configuration?: Receive } = {}
   const links = await daemon.system.openLinks({
-    ...tls, self, addresses,
+    ...tls,
+    self,
+    addresses,
     receive: (from, channel, bytes) => receivers[channel]?.(from, bytes),
     log: text => daemon.log('tls', text),
   })
@@ -102,7 +104,11 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
   }
 }
 
-function countingCodec({ codec, addresses }: NetworkOptions, traffic: Map<NodeId, PeerTraffic>, daemon: Assembly): Codec {
+function countingCodec(
+  { codec, addresses }: NetworkOptions,
+  traffic: Map<NodeId, PeerTraffic>,
+  daemon: Assembly,
+): Codec {
   const { clock } = daemon.system
   const warn = sparing(text => daemon.log('dropped', text), clock)
   return {

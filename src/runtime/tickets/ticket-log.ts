@@ -99,7 +99,8 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
     },
     severalOwners: owners => {
       const now = owners.map(nameOf).join(' and ')
-      if (now !== lastOwners) log('ticket', `WARNING: this manual ticket is granted to ${now}; revoke it at one of them`)
+      if (now !== lastOwners)
+        log('ticket', `WARNING: this manual ticket is granted to ${now}; revoke it at one of them`)
       lastOwners = now
     },
   }

@@ -196,9 +196,19 @@ export function serveTicket(
     const [leader = null, ...otherOwners] = owners.map(nameOf)
     const { bid } = candidacy
     return {
-      ticket, leader, term, granted, state: phase, releasing: revoking || leaving || releasing, manual, revoked,
-      expires: deadlineOf('expires'), pendingUntil: phase === 'Leader' && !granted ? deadlineOf('commit') : null,
-      committed: granted && (!options.cib || writer.committed), otherOwners, obstacle: ticketLog.obstacle(),
+      ticket,
+      leader,
+      term,
+      granted,
+      state: phase,
+      releasing: revoking || leaving || releasing,
+      manual,
+      revoked,
+      expires: deadlineOf('expires'),
+      pendingUntil: phase === 'Leader' && !granted ? deadlineOf('commit') : null,
+      committed: granted && (!options.cib || writer.committed),
+      otherOwners,
+      obstacle: ticketLog.obstacle(),
       bid: bid && { value: bid.value, failback: bid.failback },
       awaitedSites: unanswered.map(nameOf),
       nodeDown: phase === 'Leader' && writer.absence ? absenceTexts[writer.absence] : null,

@@ -46,7 +46,10 @@ const faults: Readonly<Record<string, readonly ['malformed' | 'unauthenticated',
   'its length is another': ['malformed', 'its length field is wrong'],
   'not authenticated': ['unauthenticated', 'it has no MAC; has the sender an authfile?'],
   'not authentic': ['unauthenticated', 'its MAC is wrong; has the sender the same authfile?'],
-  [staleTimestamp]: ['unauthenticated', 'its timestamp is off by more than maxtimeskew: a replay, or the clocks differ'],
+  [staleTimestamp]: [
+    'unauthenticated',
+    'its timestamp is off by more than maxtimeskew: a replay, or the clocks differ',
+  ],
 }
 
 export function faultOf(refused: string): 'malformed' | 'unauthenticated' | 'invalid' {

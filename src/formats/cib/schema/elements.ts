@@ -179,7 +179,10 @@ const lifetime = shape({ children: { rule }, needs: ['<rule>'] })
 const resource_set = reusable(
   identified({
     attributes: {
-      role, action, score, kind: orderKind,
+      role,
+      action,
+      score,
+      kind: orderKind,
       'sequential require-all': boolean,
       ordering: oneOf('group listed'),
     },
@@ -297,7 +300,9 @@ const sections = {
   constraints,
   'rsc_defaults op_defaults': section({ meta_attributes: set }),
   'fencing-topology': fencingTopology,
-  acls, tags, alerts,
+  acls,
+  tags,
+  alerts,
 }
 
 /** Unlike Pacemaker, Muster needs neither the version attributes nor the empty sections. */

@@ -25,8 +25,12 @@ function served() {
   const sent: Named[] = []
   const { node } = configureNode({ name: 'Cfg', machines: [Cfg] }, 1, {}) as { node: Node }
   const ports = {
-    now: clock.now, after: (ms: number, fire: () => void) => clock.at(clock.now() + ms, fire),
-    send: () => undefined, choose: () => 0, save: () => undefined, record: undefined,
+    now: clock.now,
+    after: (ms: number, fire: () => void) => clock.at(clock.now() + ms, fire),
+    send: () => undefined,
+    choose: () => 0,
+    save: () => undefined,
+    record: undefined,
     observe: listening([
       { hears: kind => library.hears?.(kind) },
       { hears: kind => (kind === 'Multicast' ? signal => sent.push((signal as Multicast).payload) : undefined) },

@@ -39,7 +39,10 @@ export function memberKeys(
   ownVersion()
   store.track(({ key }) => key === 'totem.config_version' && ownVersion())
   // A node that has restarted between two rings is missing only in the transitional configuration.
-  const signalHandlers: Readonly<Record<string, (signal: Regular) => void>> = { Transitional: markDeparted, Regular: install }
+  const signalHandlers: Readonly<Record<string, (signal: Regular) => void>> = {
+    Transitional: markDeparted,
+    Regular: install,
+  }
   return { hears: kind => signalHandlers[kind] as ReturnType<Listener['hears']> }
 }
 

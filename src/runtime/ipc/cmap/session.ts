@@ -146,6 +146,8 @@ function notification({ clientHandle }: Track, change: Change): Buffer {
     296: kindOf(change),
     304: typeCode(change.now),
     312: typeCode(change.old),
-    320: now.length, 328: old.length, 336: Buffer.concat([now, old]),
+    320: now.length,
+    328: old.length,
+    336: Buffer.concat([now, old]),
   })
 }

@@ -27,7 +27,9 @@ const widths = { i8: 1, u8: 1, i16: 2, u16: 2, i32: 4, u32: 4, i64: 8, u64: 8, f
 export function checkedValue(type: Type, bytes: Uint8Array): Value | undefined {
   if (bytes.length > maxValueSize) return undefined
   if (type !== 'str')
-    return type === 'bin' || bytes.length === widths[type] ? { type, bytes: unpooledCopy(bytes, bytes.length) } : undefined
+    return type === 'bin' || bytes.length === widths[type]
+      ? { type, bytes: unpooledCopy(bytes, bytes.length) }
+      : undefined
   const end = bytes.indexOf(0)
   if (end >= 0 && end < bytes.length - 1) return undefined
   return { type, bytes: unpooledCopy(bytes, end < 0 ? bytes.length + 1 : bytes.length) }

@@ -77,7 +77,8 @@ export function createDeliveryWriter(): (delivery: DeliveryParts, send: (event: 
 function inFragments({ group, node, pid }: DeliveryParts, body: string, send: (event: Buffer) => void): void {
   for (let at = 0; at < body.length; at += maxUnfragmented) {
     const part = body.slice(at, at + maxUnfragmented)
-    const fragmentType = at === 0 ? fragmentTypes.first : at + part.length < body.length ? fragmentTypes.continued : fragmentTypes.last
+    const fragmentType =
+      at === 0 ? fragmentTypes.first : at + part.length < body.length ? fragmentTypes.continued : fragmentTypes.last
     const fields = { 160: body.length, 168: part.length, 176: node, 184: pid, 192: fragmentType, 200: part }
     send(message(responses.partialDeliver, 'Ok', 200 + part.length, { ...groupField(24, group), ...fields }))
   }

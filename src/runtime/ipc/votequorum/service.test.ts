@@ -27,7 +27,9 @@ function ring(ids: readonly number[], fixedVotes?: string) {
   const [shown, watched] = [new Set<string>(), [] as QuorumStatus[]]
   const state = () => sim.state(1)
   const sim = createSim({
-    nodes, seed: 1, world: { kind: 'links', links: calmLinks },
+    nodes,
+    seed: 1,
+    world: { kind: 'links', links: calmLinks },
     observe: (id, step) => {
       if (id !== 1) return
       hear(step)
@@ -38,7 +40,10 @@ function ring(ids: readonly number[], fixedVotes?: string) {
   })
   const clock: Clock = { ...realClock, soon: act => void sim.clock.at(sim.clock.now(), act) }
   const quorum = createQuorum({
-    node, clock, fixedVotes, hear: signal => sim.hear(1, signal),
+    node,
+    clock,
+    fixedVotes,
+    hear: signal => sim.hear(1, signal),
     tell: (_, line) => watched.push(JSON.parse(line)),
     status: which => quorumStatus(node, state(), which, String),
   })

@@ -26,7 +26,11 @@ export interface NodeAddresses {
 const defaultBasePort = 7400
 
 /** Resolves and validates the addresses of all nodes. Host names are looked up only once. */
-export async function resolveNodes(ids: readonly NodeId[], self: NodeId, options: AddressOptions): Promise<NodeAddresses> {
+export async function resolveNodes(
+  ids: readonly NodeId[],
+  self: NodeId,
+  options: AddressOptions,
+): Promise<NodeAddresses> {
   const { addresses: given = {}, port = defaultBasePort } = options
   const unknownId = Object.keys(given).find(id => !ids.includes(Number(id)))
   if (unknownId !== undefined) throw new SetupError(`there is an address for node ${unknownId}, but no such node`)

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { agent, bench, operation } from './testing/operations.ts'
 import { createActionQueue } from './action-queue.ts'
+import { agent, bench, operation } from './testing/operations.ts'
 
 test('actions of one resource run one after another, and those of two run concurrently', async () => {
   const { executor, folder, script } = bench()

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
-import { processState } from './process-identity.ts'
 import type { PidRecord } from './pid-file.ts'
+import { processState } from './process-identity.ts'
 
 const exitTimeoutMs = 60_000
 

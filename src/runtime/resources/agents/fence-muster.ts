@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { endProcess } from './end-process.ts'
-import { processState } from './process-identity.ts'
 import { readPidFile } from './pid-file.ts'
+import { processState } from './process-identity.ts'
 
 /**
  * The fence agent `fence_muster`, which kills the process of a trial node on this machine. Like any fence agent it reads `key=value`

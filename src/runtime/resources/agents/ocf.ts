@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { resultOf, notInstalled, reasonPrefix } from './ended.ts'
-import { ownIdentity } from './process-identity.ts'
+import { notInstalled, reasonPrefix, resultOf } from './ended.ts'
 import { codes, type Ended, type Operation, undegraded } from './operation.ts'
-import type { Found, AgentPaths } from './paths.ts'
+import type { AgentPaths, Found } from './paths.ts'
+import { ownIdentity } from './process-identity.ts'
 import { type Leash, runProgram } from './program.ts'
 import { mainProgram, shippedAgent } from './shipped.ts'
 

@@ -1,6 +1,6 @@
 import { closeSync, fsyncSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { checkTrusted, createFile } from '../../../os/trust.ts'
-import { processState, pidScope } from './process-identity.ts'
+import { pidScope, processState } from './process-identity.ts'
 
 /** The content of a pid file. The start time distinguishes the process from a later one with the same pid. */
 export interface PidRecord {

@@ -4,11 +4,11 @@ import type { Account } from '../../../os/accounts.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
 import type { InFlight } from './in-flight.ts'
-import { captureOutput } from './output-capture.ts'
-import { type Child, posixSpawn } from './posix-spawn.ts'
 import { applyAgentLimit } from './open-files.ts'
-import { openPipe } from './pipes.ts'
+import { captureOutput } from './output-capture.ts'
 import type { Found } from './paths.ts'
+import { openPipe } from './pipes.ts'
+import { type Child, posixSpawn } from './posix-spawn.ts'
 
 export interface Program {
   readonly file: string

@@ -1,4 +1,5 @@
 import { concealing } from '../../../formats/cib/secrets.ts'
+import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 import { notInstalled, printable, reasonPrefix } from './ended.ts'
 import { fenceDevices } from './fence-devices.ts'
 import { type Agent, whyMissing } from './missing.ts'
@@ -9,7 +10,6 @@ import type { AgentSystem, Leash } from './program.ts'
 import { runLsb, runService } from './services.ts'
 import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
-import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 
 export interface ExecutorOptions {
   readonly system?: AgentSystem

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { resultOf, notInstalled } from './ended.ts'
+import { notInstalled, resultOf } from './ended.ts'
 import { codes, type Ended, type Operation } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import { type Leash, runProgram } from './program.ts'

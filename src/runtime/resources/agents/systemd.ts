@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { resultOf, notInstalled, unimplemented } from './ended.ts'
+import { notInstalled, resultOf, unimplemented } from './ended.ts'
 import { codes, type Ended, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import { type Leash, type Outcome, pause, runProgram } from './program.ts'

@@ -38,12 +38,19 @@ export function createAlertSender(
       { file: 'date', args: ['-d', `@${(at / 1000).toFixed(3)}`, `+${format}`], env: baseEnv },
       control,
     )
-    return outcome.kind === 'exited' && outcome.code === 0 ? outcome.output.replace(/\n$/, '') : new Date(at).toISOString()
+    return outcome.kind === 'exited' && outcome.code === 0
+      ? outcome.output.replace(/\n$/, '')
+      : new Date(at).toISOString()
   }
 
   async function call(alert: Alert, event: AlertEvent, at: number): Promise<void> {
     if (!path.isAbsolute(alert.path)) return log(`${alert.id}: its path "${alert.path}" is not absolute`)
-    const control = { system, until: system.clock.now() + alert.timeout, signal: closing.signal, holds: () => undefined }
+    const control = {
+      system,
+      until: system.clock.now() + alert.timeout,
+      signal: closing.signal,
+      holds: () => undefined,
+    }
     const fields = {
       ...event,
       ...(alert.recipient !== undefined && { recipient: alert.recipient }),

@@ -44,7 +44,9 @@ export function oldestEpoch(configuration: Configuration): number {
 
 /** Removes the status section and the volatile attributes, which are not stored. */
 export function storable(root: Element): Element {
-  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !volatileAttributes.has(name)))
+  const attributes = Object.fromEntries(
+    Object.entries(root.attributes).filter(([name]) => !volatileAttributes.has(name)),
+  )
   return { ...root, attributes, children: root.children.filter(one => one.name !== 'status') }
 }
 

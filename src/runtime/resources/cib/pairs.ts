@@ -43,7 +43,8 @@ export function withPair(root: Element, pair: Pair, label: string = pair.name): 
     if (found.length === 0 && value !== null)
       return added(
         holder,
-        sets.find(one => one.attributes.id === defaultSetId) ?? (section === 'crm_config' && !pair.set ? undefined : sets[0]),
+        sets.find(one => one.attributes.id === defaultSetId) ??
+          (section === 'crm_config' && !pair.set ? undefined : sets[0]),
         value,
       )
     if (found.every(one => one.attributes.value === value)) return holder
@@ -59,7 +60,11 @@ export function withPair(root: Element, pair: Pair, label: string = pair.name): 
 
   function added(holder: Element, found: Element | undefined, text: string): Element {
     const set = found ?? element(kind, { id: pair.set ? sanitisedId(pair.set) : freeId(root, defaultSetId) })
-    const made = element('nvpair', { id: freeId(root, `${set.attributes.id ?? defaultSetId}-${label}`), name, value: text })
+    const made = element('nvpair', {
+      id: freeId(root, `${set.attributes.id ?? defaultSetId}-${label}`),
+      name,
+      value: text,
+    })
     return replacing(holder, found, { ...set, children: [...set.children, made] })
   }
 

@@ -6,7 +6,7 @@ import type { Editor, EditRequest } from '../cib/editor.ts'
 import type { Result } from '../requests.ts'
 import type { ResourceStatus } from '../status.ts'
 import { asChange } from './edits.ts'
-import { pendingText, until, type NodeView } from './wait.ts'
+import { type NodeView, pendingText, until } from './wait.ts'
 
 export interface RestartContext extends NodeView {
   readonly editor: Editor

@@ -18,7 +18,13 @@ interface Datagram {
 
 function settingsOf(crypto: Crypto, mode: KnetSettings['mode']): KnetSettings {
   const links = [0, 1].map(link => ({
-    link, port: 5405, sctp: false, priority: link, pingInterval: 750, pingTimeout: 1500, pongCount: 2,
+    link,
+    port: 5405,
+    sctp: false,
+    priority: link,
+    pingInterval: 750,
+    pingTimeout: 1500,
+    pongCount: 2,
     addresses: new Map([1, 2].map(node => [node, `10.0.${link}.${node}`])),
   }))
   const compression = { model: 'none', threshold: 100 } as const
@@ -52,7 +58,10 @@ class Pair {
     }
     this.#handles.get(self)?.machines.stop()
     const handle = new Handle({
-      self, settings: this.#settings, secrets: secrets(this.#settings.crypto), clock: { now: () => now, after },
+      self,
+      settings: this.#settings,
+      secrets: secrets(this.#settings.crypto),
+      clock: { now: () => now, after },
       launch: (link, to, bytes) => this.wire.push({ link, to, bytes }),
       log: () => undefined,
     })

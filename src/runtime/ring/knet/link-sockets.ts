@@ -17,7 +17,9 @@ export async function bindLinks(
 ): Promise<LinkEndpoints> {
   const endpoints: LinkEndpoints = new Map()
   try {
-    await forEachLink(links, optional, log, async one => endpoints.set(one.link, await bindEndpoint(self, one, bufferBytes)))
+    await forEachLink(links, optional, log, async one =>
+      endpoints.set(one.link, await bindEndpoint(self, one, bufferBytes)),
+    )
   } catch (error) {
     await closeLinks(endpoints)
     throw error

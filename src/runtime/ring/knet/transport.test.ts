@@ -18,8 +18,13 @@ afterEach(() => Promise.all(opened.splice(0).map(one => one.close())))
 function settingsOf(nodes: number[], hash: 'none' | 'sha1' = 'none'): KnetSettings {
   const timers = { pingInterval: 200, pingTimeout: 60_000, pongCount: 0 }
   return {
-    mode: 'passive', crypto: { cipher: 'none', hash }, compression: { model: 'none', threshold: 100 },
-    pmtudInterval: 30_000, mtu: undefined, key: undefined, family: undefined,
+    mode: 'passive',
+    crypto: { cipher: 'none', hash },
+    compression: { model: 'none', threshold: 100 },
+    pmtudInterval: 30_000,
+    mtu: undefined,
+    key: undefined,
+    family: undefined,
     links: [0, 1].map(link => ({ link, port, sctp: false, priority: 1, ...timers, addresses: on(link, nodes) })),
   }
 }

@@ -8,7 +8,7 @@ import { Handle } from './handle.ts'
 import { secretsOf } from './keyring.ts'
 import { addressLinks, bindLinks, closeLinks, type LinkEndpoints } from './link-sockets.ts'
 import type { Clock } from './machines.ts'
-import { optionalLinks, type KnetSettings, type Log } from './settings.ts'
+import { type KnetSettings, type Log, optionalLinks } from './settings.ts'
 
 /** The inherited `UdpOptions` apply to peers that use udpu on link 0. */
 interface KnetOptions extends UdpOptions {
@@ -43,7 +43,11 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
   const udpu = udpuOver(endpoint({ datagrams: overLink0(endpoints) }, nodes), outlet, options)
   const bound = (): KnetSettings => ({ ...settings, links: settings.links.filter(one => endpoints.has(one.link)) })
   const handle = new Handle({
-    self, settings: bound(), clock, log, secrets: secretsOf(settings, options.keys),
+    self,
+    settings: bound(),
+    clock,
+    log,
+    secrets: secretsOf(settings, options.keys),
     launch: (link, to, datagram) => outlet.launch(endpoints.get(link) as Endpoint, to, datagram),
   })
 
@@ -180,7 +184,11 @@ function linksOf(self: NodeId, endpoints: LinkEndpoints, handle: Handle): LinkSt
       .map(([node, address]): LinkStatus => {
         const mtu = handle.mtu(node, link)
         return {
-          node, link, address, local: addresses.get(self) ?? '', up: mtu !== undefined,
+          node,
+          link,
+          address,
+          local: addresses.get(self) ?? '',
+          up: mtu !== undefined,
           ...(mtu !== undefined && { mtu }),
           ...(link === 0 && handle.speaksUdpu(node) && { udpu: true }),
         }

@@ -39,7 +39,13 @@ async function member(self: number, name: string, more: Partial<LinkOptions> = {
   }
   const links = await openMesh(
     {
-      self, addresses, ...more, port, beat, folder: path.join(folder, name), log: text => lines.push(text),
+      self,
+      addresses,
+      ...more,
+      port,
+      beat,
+      folder: path.join(folder, name),
+      log: text => lines.push(text),
       receive: (from, channel, bytes) => received.push(`${from} ${channel} ${bytes}`),
     },
     { now: () => 0, soon: realClock.soon, wall, after },

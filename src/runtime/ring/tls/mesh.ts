@@ -6,7 +6,7 @@ import type { NodeId } from '../../../core/machine.ts'
 import { atMost, type Clock, every } from '../../host/clock.ts'
 import { sparing, type Warn } from '../../host/sparing.ts'
 import { Connection, maxMissedHeartbeats } from './connection.ts'
-import { authenticate, type Credentials, validityError, readCredentials } from './credentials.ts'
+import { authenticate, type Credentials, readCredentials, validityError } from './credentials.ts'
 import type { Channel, LinkOptions, Links } from './links.ts'
 
 const maxPerMember = 16
@@ -47,7 +47,11 @@ class Mesh implements Links {
     this.#warn = sparing(options.log, clock)
     this.#credentials = readCredentials(options)
     // `#admit` checks the certificate instead of Node, which would not report the reason for a refusal.
-    const checks = { requestCert: true, rejectUnauthorized: false, handshakeTimeout: maxMissedHeartbeats * options.beat }
+    const checks = {
+      requestCert: true,
+      rejectUnauthorized: false,
+      handshakeTimeout: maxMissedHeartbeats * options.beat,
+    }
     this.#server = createServer({ ...this.#credentials.context, ...checks }, socket => this.#admit(socket))
   }
 

@@ -21,7 +21,10 @@ export type Authoriser = (request: ClientRequest, bytes: Buffer, origin: Origin)
 const replayCacheSize = 10_000
 
 /** Authorises requests. A client may do no more than it could by posing as a member. */
-export function createAuthoriser({ keyed, tls, maxtimeskew }: AccessOptions, { wall }: Pick<Clock, 'wall'>): Authoriser {
+export function createAuthoriser(
+  { keyed, tls, maxtimeskew }: AccessOptions,
+  { wall }: Pick<Clock, 'wall'>,
+): Authoriser {
   const seen = new Set<string>()
   return (request, bytes, origin) => {
     if (tls && isMutation(request) && !keyed) return 'with --tls, changes need an authfile, or muster ticket'

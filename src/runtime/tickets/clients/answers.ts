@@ -39,7 +39,9 @@ const resultCodes: Readonly<Record<string, string>> = {
 const pollMs = 100
 
 /** Returns the handler for authorised requests. It resolves after its last reply. */
-export function createRequestHandler(options: AnswerOptions): (request: ClientRequest, client: Client) => Promise<void> {
+export function createRequestHandler(
+  options: AnswerOptions,
+): (request: ClientRequest, client: Client) => Promise<void> {
   const { self, members, tickets, traffic, clock, log } = options
   const peerAt = (ip: string | null | undefined): Peer | undefined => members.find(one => one.ip === ip)
   const updated = new Map<string, { readonly value: string; readonly at: number }>()

@@ -87,8 +87,15 @@ describe('the server', () => {
       revoke: async () => ({ result: 'Success' }),
     }
     const service = await serveClients({
-      self: 1, members: [{ id: 1, role: 'site', address: ip, ip }], port, key, tls: false, maxtimeskew: 600,
-      tickets: new Map([['shop', ticket as unknown as Ticket]]), traffic: new Map(), clock: realClock,
+      self: 1,
+      members: [{ id: 1, role: 'site', address: ip, ip }],
+      port,
+      key,
+      tls: false,
+      maxtimeskew: 600,
+      tickets: new Map([['shop', ticket as unknown as Ticket]]),
+      traffic: new Map(),
+      clock: realClock,
       log: text => void logged.push(text),
     })
     onTestFinished(() => void service.close?.())

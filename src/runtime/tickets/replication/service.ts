@@ -182,7 +182,9 @@ function hostOf(ticket: string, daemon: Assembly, options: ReplicationOptions): 
   // No ticket has a dot in its name.
   const name = `replication.${encodeURIComponent(ticket)}`
   return daemon.host(node, {
-    name, folder: path.join(folder, name), send: () => undefined,
+    name,
+    folder: path.join(folder, name),
+    send: () => undefined,
     ...(trace !== undefined && { trace: `${trace}.${name}` }),
   })
 }
