@@ -9,7 +9,7 @@ import { controlPath } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/narrate.ts'
 import { sleep } from '../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
-import { type FaultAct, printFaults, sayAct } from '../simulate/faults.ts'
+import { type FaultAct, printFaults, sayAct } from '../simulate/fault-script.ts'
 import { answerOf, type NodeProcess, nodeProcess } from './processes.ts'
 
 export interface ClusterOptions {

@@ -1,4 +1,4 @@
-import type { Drills } from '../simulate/drill.ts'
+import type { Drills } from '../simulate/model/runs.ts'
 import { type Colours, count, plain } from './check-text.ts'
 
 /** The result of simulation runs as text. The seed determines a run, so the command that reproduces it names the seed. */

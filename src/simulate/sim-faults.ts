@@ -1,4 +1,4 @@
-import type { FaultAct } from './faults.ts'
+import type { FaultAct } from './fault-script.ts'
 import type { Sim } from './sim.ts'
 
 /** Plays a fault script in a simulated cluster whose nodes are up; stops early when a node halts. */

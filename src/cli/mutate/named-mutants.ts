@@ -7,7 +7,7 @@ import { simulating } from '../../explore/search/simulate.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant } from '../../lang/typed.ts'
-import { drilling } from '../../simulate/drill.ts'
+import { drilling } from '../../simulate/model/runs.ts'
 import { provideWords } from '../../specs/externs/words.ts'
 import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 

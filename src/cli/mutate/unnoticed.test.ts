@@ -6,7 +6,7 @@ import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TMutant, TProgram } from '../../lang/typed.ts'
-import { drilling } from '../../simulate/drill.ts'
+import { drilling } from '../../simulate/model/runs.ts'
 import { closure, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
 import { thorough } from '../../testing/random.ts'
 

@@ -8,7 +8,7 @@ import type { TModel, TProgram } from '../../lang/typed.ts'
 import { drive } from '../../search/drive.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import type { Task } from '../../search/mpi/task.ts'
-import { type Drills, drilling } from '../../simulate/drill.ts'
+import { type Drills, drilling } from '../../simulate/model/runs.ts'
 import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
 
 // Walks and drills in blocks of consecutive seeds, each at some rank. Put together they are those of a single process.

@@ -10,7 +10,7 @@ import { defaultMemoryLimit, drive, interruptible, stopCondition } from '../../s
 import { clearProgress, ink } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
-import { type Drills, drilling } from '../../simulate/drill.ts'
+import { type Drills, drilling } from '../../simulate/model/runs.ts'
 import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
 import { noModel } from '../../specs/no-model.ts'
 import { printProblems } from '../../specs/problems.ts'

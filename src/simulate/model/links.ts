@@ -1,8 +1,8 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { signalOf } from '../../runtime/host/signals.ts'
+import { linkOf, type Sending } from '../fault.ts'
 import type { Sim } from '../sim.ts'
-import { linkOf, type Sending } from './fault.ts'
 import type { FaultSource } from './source.ts'
 import { latencyOf } from './timing.ts'
 

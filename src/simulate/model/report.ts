@@ -1,5 +1,5 @@
-import { type Fault, faultText } from './fault.ts'
-import type { Violation } from './referee.ts'
+import { type Fault, faultText } from '../fault.ts'
+import type { Violation } from './property-checker.ts'
 
 /** Faults that are listed; the result has them all. */
 const mostListed = 50

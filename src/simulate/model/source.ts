@@ -1,5 +1,5 @@
+import { type Act, type Deed, type Drift, type Fault, linkOf, type Mishap, type Sending } from '../fault.ts'
 import type { Sim } from '../sim.ts'
-import { type Act, type Deed, type Drift, type Fault, linkOf, type Mishap, type Sending } from './fault.ts'
 
 /** Time passes up to `until`, or up to the instant by which the nodes have taken so many more steps. */
 export interface Wait {

@@ -1,7 +1,7 @@
 import type { Named, NodeId } from '../../core/machine.ts'
-import { type Disturbance, tick, tickSignal } from '../drill.ts'
+import type { Deed } from '../fault.ts'
 import type { Sim } from '../sim.ts'
-import type { Deed } from './fault.ts'
+import { type Disturbance, tick, tickSignal } from './runs.ts'
 
 const words: Readonly<Record<Exclude<Deed['kind'], 'signal'>, Disturbance>> = {
   ...{ crash: 'Dies', crashWithin: 'Dies', leave: 'Leaves', restart: 'Boots', reboot: 'Boots' },

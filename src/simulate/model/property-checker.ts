@@ -2,9 +2,9 @@ import { Breach, type Named, type NodeId } from '../../core/machine.ts'
 import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
 import type { ClosedModel, ClosedProperty, Obligation, View } from '../../explore/model/closed.ts'
 import { propertyValueOf } from '../../explore/state/property-evaluator.ts'
-import { fieldOf, simView } from '../drill-properties.ts'
 import type { Sim } from '../sim.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
+import { fieldOf, simView } from './run-properties.ts'
 
 export interface Violation {
   /** A property or assertion of the model, or `breach`, `unhandled`, `codec`, `app`. */

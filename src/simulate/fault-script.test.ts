@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { printFaults, randomFaults, readFaults } from './faults.ts'
+import { printFaults, randomFaults, readFaults } from './fault-script.ts'
 
 const nodes = [1, 2, 3]
 const read = (text: string) => readFaults(text, 'f.txt', nodes)

@@ -1,5 +1,5 @@
-import type { Json } from '../../core/json.ts'
-import type { NodeId } from '../../core/machine.ts'
+import type { Json } from '../core/json.ts'
+import type { NodeId } from '../core/machine.ts'
 
 /** Something that the world does in a simulated run, `at` milliseconds after its beginning. Plain JSON. */
 export type Fault = Act | Mishap | Drift

@@ -1,11 +1,11 @@
-import type { AnyMachine, Input, Named, NodeId } from '../core/machine.ts'
-import { type Random, random } from '../core/random.ts'
-import type { Node } from '../core/stack.ts'
-import { List, rec, setOf } from '../core/value.ts'
-import type { TWorld } from '../lang/typed.ts'
-import { type Asked, Judging } from './drill-properties.ts'
-import { createSim, type Sim } from './sim.ts'
-import { watchers } from './sim-monitors.ts'
+import type { AnyMachine, Input, Named, NodeId } from '../../core/machine.ts'
+import { type Random, random } from '../../core/random.ts'
+import type { Node } from '../../core/stack.ts'
+import { List, rec, setOf } from '../../core/value.ts'
+import type { TWorld } from '../../lang/typed.ts'
+import { createSim, type Sim } from '../sim.ts'
+import { watchers } from '../sim-monitors.ts'
+import { type Asked, Judging } from './run-properties.ts'
 
 /** What of a model is played: all of it that is not for searches. */
 export interface Played {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { close } from '../explore/model/close.ts'
-import { closedOf } from '../explore/testing/closed-of.ts'
-import { check } from '../lang/check.ts'
-import { shipped } from '../runtime/testing/specs.ts'
-import { modelsOf } from '../specs/load.ts'
-import { thorough } from '../testing/random.ts'
-import { drill, drilling } from './drill.ts'
+import { close } from '../../explore/model/close.ts'
+import { closedOf } from '../../explore/testing/closed-of.ts'
+import { check } from '../../lang/check.ts'
+import { shipped } from '../../runtime/testing/specs.ts'
+import { modelsOf } from '../../specs/load.ts'
+import { thorough } from '../../testing/random.ts'
+import { drill, drilling } from './runs.ts'
 
 const { program, machineOf } = await shipped()
 const storm = close(modelsOf(program).get('Storm') as never, program, machineOf)

@@ -1,7 +1,7 @@
-import { Breach, type NodeId } from '../core/machine.ts'
-import type { Node, NodeState } from '../core/stack.ts'
-import { rec, same, type Value } from '../core/value.ts'
-import type { Sim } from './sim.ts'
+import { Breach, type NodeId } from '../../core/machine.ts'
+import type { Node, NodeState } from '../../core/stack.ts'
+import { rec, same, type Value } from '../../core/value.ts'
+import type { Sim } from '../sim.ts'
 
 /** A property of a model, as whoever closes the model prepares it. */
 export interface Asked {
