@@ -41,7 +41,7 @@ export async function benchCluster(options: Pick<SimOptions, 'observe' | 'record
   })
   for (const { self } of nodes) sim.start(self)
   sim.run(5000)
-  for (const { self } of nodes) sim.hear(self, rec({ kind: 'CpgJoin', client: 1, group: 'bench', pid: self }))
+  for (const { self } of nodes) sim.signal(self, rec({ kind: 'CpgJoin', client: 1, group: 'bench', pid: self }))
   sim.run(1000)
   return sim
 }

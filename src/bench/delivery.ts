@@ -28,7 +28,7 @@ async function deliveries(bytes: number, messages: number): Promise<number> {
     const [began, end] = [process.cpuUsage(), got + 3 * total]
     for (let sent = 0; got < end; ) {
       for (answer = 'Ok'; answer === 'Ok' && sent < total; ) {
-        sim.hear(1, message)
+        sim.signal(1, message)
         if (answer === 'Ok') sent++
         if (sent % 64 === 0) break
       }

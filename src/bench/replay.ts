@@ -48,7 +48,7 @@ async function record(folder: string, rate: number, milliseconds: number) {
   })
   const message = benchMessage(64)
   for (let at = 0; at < milliseconds; at++) {
-    for (let due = Math.floor((at + 1) * rate) - Math.floor(at * rate); due > 0; due--) sim.hear(1, message)
+    for (let due = Math.floor((at + 1) * rate) - Math.floor(at * rate); due > 0; due--) sim.signal(1, message)
     sim.run(1)
   }
   for (const node of lines.keys()) sim.stop(node)

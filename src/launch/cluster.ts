@@ -9,13 +9,13 @@ import { controlPath } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/narrate.ts'
 import { sleep } from '../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
-import { type FaultAct, printFaults, sayAct } from '../simulate/fault-script.ts'
+import { printFaults, type ScriptedFault, scriptCommand } from '../simulate/fault-script.ts'
 import { answerOf, type NodeProcess, nodeProcess } from './processes.ts'
 
 export interface ClusterOptions {
   readonly conf: CorosyncConf
   /** Ends with `stop`, or goes on for three seconds after the last act. */
-  readonly acts: readonly FaultAct[]
+  readonly acts: readonly ScriptedFault[]
   readonly seed: number
   /** Gets the configuration, the faults, and a trace and a state folder for each node. */
   readonly folder: string
@@ -133,18 +133,18 @@ interface Stage {
   readonly progress: (line: string) => void
 }
 
-async function playAll(acts: readonly FaultAct[], stage: Stage): Promise<void> {
+async function playAll(acts: readonly ScriptedFault[], stage: Stage): Promise<void> {
   const waiting = (until: number) => sleep(Math.max(0, stage.began + until - performance.now()))
   for (const act of acts) {
     await waiting(act.at)
-    stage.progress(`${(act.at / 1000).toFixed(1)} s: ${sayAct(act)}`)
+    stage.progress(`${(act.at / 1000).toFixed(1)} s: ${scriptCommand(act)}`)
     if (act.kind === 'stop') return
     await play(act, stage)
   }
   await waiting((acts.at(-1)?.at ?? 0) + 3000)
 }
 
-async function play(act: FaultAct, stage: Stage): Promise<void> {
+async function play(act: ScriptedFault, stage: Stage): Promise<void> {
   const { cuts } = stage
   switch (act.kind) {
     case 'kill':

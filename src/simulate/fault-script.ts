@@ -2,33 +2,33 @@ import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import type { NodeId } from '../core/machine.ts'
 import { random } from '../core/random.ts'
 
-/** One act of a fault script, `at` milliseconds after the beginning. */
-export type FaultAct = { readonly at: number } & (
+/** One line of a fault script. The kinds are the commands of the script, and appear in the JSON of `muster cluster`. */
+export type ScriptedFault = { readonly at: number } & (
   | { readonly kind: 'kill' | 'start' | 'pause' | 'resume'; readonly nodes: readonly NodeId[] }
-  /** Groups that reach each other no more; nodes in none of them are one more group. Replaces the cut before. */
+  /** Partitions the network, replacing the previous partition. The unlisted nodes form one more group. */
   | { readonly kind: 'cut'; readonly groups: readonly (readonly NodeId[])[] }
-  /** `to` does not hear `from` any more. */
+  /** Drops the packets from `from` to `to`. */
   | { readonly kind: 'oneway'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'heal' }
   /** The end of the run. */
   | { readonly kind: 'stop' }
 )
 
-/** No script is longer. */
+/** The limit on the length of a script. */
 const mostActs = 10_000
 const longestMinutes = 24 * 60
 
 /**
- * Reads a fault script: one act a line (`2s kill 3`, `5s cut 1 2 | 3 4`, `6s oneway 1 2`, `8s heal`, `10s stop`), `#` for
- * comments. The acts come in the order of their times.
+ * Parses a fault script, which has one fault per line (`2s kill 3`, `5s cut 1 2 | 3 4`, `6s oneway 1 2`, `8s heal`, `10s
+ * stop`) and `#` for comments. The faults are returned in order of time.
  */
 export function readFaults(
   text: string,
   file: string,
   nodes: readonly NodeId[],
-): { readonly acts: readonly FaultAct[]; readonly diagnostics: readonly Diagnostic[] } {
+): { readonly acts: readonly ScriptedFault[]; readonly diagnostics: readonly Diagnostic[] } {
   const diagnostics: Diagnostic[] = []
-  const acts: FaultAct[] = []
+  const acts: ScriptedFault[] = []
   let start = 0
   for (const [i, line] of text.split('\n').entries()) {
     const content = line.replace(/#.*$/, '').trimEnd()
@@ -47,7 +47,7 @@ export function readFaults(
   return { acts: acts.sort((a, b) => a.at - b.at), diagnostics }
 }
 
-type Read = { readonly act: FaultAct } | { readonly why: string; readonly offset: number }
+type Read = { readonly act: ScriptedFault } | { readonly why: string; readonly offset: number }
 
 function readAct(content: string, nodes: readonly NodeId[]): Read {
   const words = [...content.matchAll(/\S+/g)].map(found => ({ text: found[0], offset: found.index }))
@@ -108,12 +108,12 @@ function milliseconds(text: string): number | undefined {
   return ms <= longestMinutes * 60_000 ? ms : undefined
 }
 
-/** The script that says the same again. */
-export function printFaults(acts: readonly FaultAct[]): string {
-  return acts.map(act => `${act.at / 1000}s ${sayAct(act)}\n`).join('')
+/** Prints a script that `readFaults` parses to the same faults. */
+export function printFaults(acts: readonly ScriptedFault[]): string {
+  return acts.map(act => `${act.at / 1000}s ${scriptCommand(act)}\n`).join('')
 }
 
-export function sayAct(act: FaultAct): string {
+export function scriptCommand(act: ScriptedFault): string {
   switch (act.kind) {
     case 'kill':
     case 'start':
@@ -130,16 +130,15 @@ export function sayAct(act: FaultAct): string {
 }
 
 /**
- * Faults from a seed, for a run of `duration` milliseconds: kills, restarts, pauses and cuts, far enough apart that
- * some of them are settled and some are not; then everything is healed, and the last `quiet` milliseconds are left in
- * peace.
+ * Draws kills, restarts, pauses and cuts for a run of `duration` milliseconds. They are spaced so that the cluster
+ * recovers from some before the next, but not from all. Everything is repaired `quiet` milliseconds before the end.
  */
 export function randomFaults(
   nodes: readonly NodeId[],
   options: { readonly seed: number; readonly duration: number; readonly quiet: number; readonly apart: number },
-): FaultAct[] {
+): ScriptedFault[] {
   const r = random(options.seed)
-  const acts: FaultAct[] = []
+  const acts: ScriptedFault[] = []
   const down = new Set<NodeId>()
   const paused = new Set<NodeId>()
   const end = Math.max(0, options.duration - options.quiet)
@@ -176,7 +175,7 @@ export function randomFaults(
   return acts
 }
 
-/** At least one, and not all. */
+/** Draws a proper, non-empty subset. */
 function someOf(nodes: readonly NodeId[], between: (least: number, most: number) => number): NodeId[] {
   const count = between(1, nodes.length - 1)
   const rest = [...nodes]
@@ -185,7 +184,7 @@ function someOf(nodes: readonly NodeId[], between: (least: number, most: number)
   )
 }
 
-function oneway(at: number, nodes: readonly NodeId[], pick: (of: readonly NodeId[]) => NodeId): FaultAct {
+function oneway(at: number, nodes: readonly NodeId[], pick: (of: readonly NodeId[]) => NodeId): ScriptedFault {
   const from = pick(nodes)
   return { at, kind: 'oneway', from, to: pick(nodes.filter(node => node !== from)) }
 }

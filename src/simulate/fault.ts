@@ -1,13 +1,19 @@
 import type { Json } from '../core/json.ts'
 import type { NodeId } from '../core/machine.ts'
 
-/** Something that the world does in a simulated run, `at` milliseconds after its beginning. Plain JSON. */
-export type Fault = Act | Mishap | Drift
+/** The part that the faults of all simulations have in common. `at` counts milliseconds from the start of the run. */
+export interface TimedFault<Kind extends string = string> {
+  readonly at: number
+  readonly kind: Kind
+}
 
-export type Act = { readonly at: number } & Deed
+/** A fault or an operator's signal in a simulation run of a model. It is plain JSON. */
+export type Fault = TimedAction | MessageFault | Drift
 
-/** `scheduled`: the model's `schedule` asks for it. */
-export type Deed = { readonly scheduled?: true } & (
+export type TimedAction = TimedFault & Action
+
+/** An action on a node or on the network. It is `scheduled` if the model's `schedule` requires it. */
+export type Action = { readonly scheduled?: true } & (
   | {
       readonly kind: 'crash' | 'crashWithin' | 'leave' | 'restart' | 'reboot' | 'pause' | 'resume'
       readonly node: NodeId
@@ -18,8 +24,8 @@ export type Deed = { readonly scheduled?: true } & (
   | { readonly kind: 'signal'; readonly node: NodeId; readonly signal: Json }
 )
 
-/** A message by its link, its name and its time; `nth` counts from 0 among those that have all three in common. */
-export interface Sending {
+/** Identifies a message by its link, name and time. `nth` counts from 0 among the messages that agree in all three. */
+export interface Transmission {
   readonly at: number
   readonly from: NodeId
   readonly to: NodeId
@@ -27,19 +33,17 @@ export interface Sending {
   readonly nth: number
 }
 
-/** Meets the first such message from its time on, so that it still means something when other faults are left out. */
-export type Mishap = Sending &
+/** Applies to the first matching message from its time on, so that it stays meaningful when shrinking removes other faults. */
+export type MessageFault = Transmission &
   ({ readonly kind: 'lose' } | { readonly kind: 'delay' | 'duplicate'; readonly ms: number })
 
-/** For the whole run a node's clock counts `rate` milliseconds in each real one. */
-export interface Drift {
-  readonly at: number
-  readonly kind: 'drift'
+/** The node's clock advances `rate` milliseconds per simulated millisecond, for the whole run. */
+export interface Drift extends TimedFault<'drift'> {
   readonly node: NodeId
   readonly rate: number
 }
 
-export function linkOf({ from, to, message }: Omit<Sending, 'at' | 'nth'>): string {
+export function linkOf({ from, to, message }: Omit<Transmission, 'at' | 'nth'>): string {
   return `${from} ${to} ${message}`
 }
 
@@ -48,7 +52,7 @@ export function faultText(fault: Fault): string {
     case 'crash':
       return `node ${fault.node} crashes`
     case 'crashWithin':
-      return `node ${fault.node} will crash in its next step, after saving and before sending`
+      return `node ${fault.node} will crash in its next step, after saving and before transmission`
     case 'restart':
       return `node ${fault.node} starts`
     case 'leave':

@@ -11,7 +11,7 @@ export type ScenarioResult =
   | { readonly ok: true; readonly title: string }
   | { readonly ok: false; readonly title: string; readonly failure: ScenarioFailure }
 
-/** The act that went wrong; `values` are the parts of nodes that a failed `expect` looked at. */
+/** The act that failed. `values` are the fields that a failed `expect` read. */
 export interface ScenarioFailure {
   readonly file: string
   readonly line: number
@@ -25,18 +25,18 @@ export interface ScenarioFailure {
 interface Link {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
-  /** One trace a node. */
+  /** Receives the lines of each node's trace. */
   readonly record?: (node: NodeId, line: string) => void
 }
 
-/** Ranged timers always draw the same. */
+/** The seed is fixed, so ranged timers always draw the same delays. */
 const seed = 1
-/** An act that waits for a message waits no longer than this. */
-const patience = 10_000
+/** Milliseconds that `deliver` waits for its message. */
+const deliveryTimeout = 10_000
 
 /**
- * Plays a scenario in the simulated world. All nodes are up at first, unless the model's world is views with
- * `restarts`: then they boot by `restart`. Monitors of the model watch; an assertion that fails ends the scenario.
+ * Runs a scenario in the simulation. All nodes are up at first, unless the model's world has views and `restarts`: then
+ * `restart` boots them. A failed assertion of a monitor ends the scenario.
  */
 export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
   const { model, title } = scenario
@@ -51,7 +51,7 @@ export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
     ? '`initially` works only in the model checker: a scenario gives signals with `run`'
     : nodes.map(one => whyAwaits(one.stack)).find(why => why !== undefined)
   if (unplayable) return failed(undefined, unplayable, [], 0)
-  const watching = watchers(model.monitors, link.machineOf)
+  const monitors = watchers(model.monitors, link.machineOf)
   const { world } = model
   const sim = createSim({
     nodes,
@@ -59,13 +59,13 @@ export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
     world: world.views ? { kind: 'views', signals: world.views } : { kind: 'links', links: calmLinks },
     ...(world.gone && { gone: world.gone.name }),
     ...(link.record && { record: link.record }),
-    observe: (node, step: NodeStep) => watching.step(node, step),
+    observe: (node, step: NodeStep) => monitors.step(node, step),
   })
   if (!(world.views && world.faults.restarts > 0)) for (const { self } of nodes) sim.start(self)
   for (const act of scenario.acts) {
-    const player = { sim, link, model, watching, nodes }
-    const wrong = play(act, player) ?? disaster(sim, watching)
-    if (wrong) return failed(act, wrong.why, wrong.values ?? [], sim.clock.now())
+    const player = { sim, link, model, monitors, nodes }
+    const failure = play(act, player) ?? runtimeFailure(sim, monitors)
+    if (failure) return failed(act, failure.why, failure.values ?? [], sim.clock.now())
   }
   return { ok: true, title }
 }
@@ -74,24 +74,24 @@ interface Player {
   readonly sim: Sim
   readonly link: Link
   readonly model: TModel
-  readonly watching: Watching
+  readonly monitors: Watching
   readonly nodes: readonly Node[]
 }
 
-interface Wrong {
+interface ActFailure {
   readonly why: string
   readonly values?: ScenarioFailure['values']
 }
 
-/** What may end a scenario at any act: a breach, or a monitor's assertion. */
-function disaster(sim: Sim, watching: Watching): Wrong | undefined {
+/** Reports a runtime error in the spec or a failed assertion of a monitor, either of which may follow any act. */
+function runtimeFailure(sim: Sim, monitors: Watching): ActFailure | undefined {
   const halted = sim.halted()
   if (halted) return { why: `node ${halted.node} halted: ${halted.why.message}` }
-  const broken = watching.broken()
+  const broken = monitors.broken()
   return broken && { why: `${broken.property} of ${broken.monitor} is violated at node ${broken.node}` }
 }
 
-function play(act: TAct, player: Player): Wrong | undefined {
+function play(act: TAct, player: Player): ActFailure | undefined {
   const { sim } = player
   switch (act.kind) {
     case 'settle':
@@ -114,14 +114,14 @@ function play(act: TAct, player: Player): Wrong | undefined {
       return void sim.resume(act.node)
     case 'deliver':
     case 'lose':
-      return meddle(act, sim)
+      return deliverOrLose(act, sim)
     case 'fire': {
       const timer = named(act.timer.name, act.timer.fields, act.args, player)
       return sim.fire(act.at, act.machine, timer) ? undefined : { why: `${act.timer.name} is not armed at ${act.at}` }
     }
     case 'run': {
       const signal = named(act.signal.name, act.signal.fields, act.args, player)
-      return sim.hear(act.at, signal) ? undefined : { why: `node ${act.at} has no handler for ${act.signal.name}` }
+      return sim.signal(act.at, signal) ? undefined : { why: `node ${act.at} has no handler for ${act.signal.name}` }
     }
     case 'expectThat':
       return expectation(act.condition, act.text, player)
@@ -133,15 +133,15 @@ function reconnect(sim: Sim, change: () => void): void {
   sim.reconnected()
 }
 
-function crash({ sim, watching }: Player, node: NodeId): Wrong | undefined {
+function crash({ sim, monitors }: Player, node: NodeId): ActFailure | undefined {
   if (!sim.up(node)) return { why: `node ${node} is down` }
-  watching.crash(node)
+  monitors.crash(node)
   sim.crash(node, 'now')
   return undefined
 }
 
 /** A message in flight arrives now, or never. If there is none, `lose` takes the next one, and `deliver` waits for it. */
-function meddle(act: TAct & { readonly kind: 'deliver' | 'lose' }, sim: Sim): Wrong | undefined {
+function deliverOrLose(act: TAct & { readonly kind: 'deliver' | 'lose' }, sim: Sim): ActFailure | undefined {
   const { net, clock } = sim
   if (!net) return { why: 'there are no messages in this world' }
   const fits = ({ from, to, message }: InFlight) =>
@@ -149,16 +149,16 @@ function meddle(act: TAct & { readonly kind: 'deliver' | 'lose' }, sim: Sim): Wr
   const find = () => net.inFlight().find(fits)
   const flying = find()
   if (act.kind === 'lose') return void (flying ? net.lose(flying) : net.loseNext(fits))
-  if (!flying) clock.run(clock.now() + patience, () => find() !== undefined)
+  if (!flying) clock.run(clock.now() + deliveryTimeout, () => find() !== undefined)
   const found = find()
   if (found) return void net.deliver(found)
   const from = act.from === undefined ? '' : ` from ${act.from}`
   return { why: `no ${act.message.name}${from} to ${act.to} came by` }
 }
 
-// ------------------------------------------------------------------ what the text says
+// ------------------------------------------------------------------ expressions
 
-function expectation(condition: TExpr, text: string, player: Player): Wrong | undefined {
+function expectation(condition: TExpr, text: string, player: Player): ActFailure | undefined {
   const seen = new Map<string, string>()
   let why = `expected ${text}`
   try {
@@ -170,9 +170,9 @@ function expectation(condition: TExpr, text: string, player: Player): Wrong | un
   return { why, values: [...seen].map(([name, value]) => ({ name, value })) }
 }
 
-/** The world as an expression sees it; what it looks at is written down. */
+/** The environment in which expressions are evaluated. It records in `seen` the values that they read. */
 function environment(player: Player, seen: Map<string, string>): Environment {
-  const { sim, link, model, watching } = player
+  const { sim, link, model, monitors } = player
   const ids = idsOf(model)
   return {
     program: link.program,
@@ -199,7 +199,7 @@ function environment(player: Player, seen: Map<string, string>): Environment {
     },
     healed: sim.reach.healed(),
     connected: (a, b) => sim.reach.reaches(a, b) && sim.reach.reaches(b, a),
-    monitorField: (monitor, field) => watching.field(monitor, field),
+    monitorField: (monitor, field) => monitors.field(monitor, field),
   }
 }
 

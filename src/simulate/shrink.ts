@@ -8,14 +8,14 @@ interface Played<Fault> {
   readonly steps: number
 }
 
-/** Steps that shrinking may take in all; no clock decides, so that one seed has one result. */
-const effort = 1_000_000
-/** What it costs to set a run up, in steps. */
+/** The budget of shrinking, in steps rather than seconds, so that a seed always has the same result. */
+const maxSteps = 1_000_000
+/** The cost of setting up a run, in steps. */
 const overhead = 100
 
 /**
- * Leaves out faults for as long as the same property fails (delta debugging): whole kinds first, then halves, quarters and
- * so on, until no single one can go. What is left is moved towards the start.
+ * Removes faults while the same property still fails (delta debugging): whole kinds first, then halves, quarters and so
+ * on, until no single fault can be removed. The remaining faults are moved towards the start.
  */
 export async function shrink<Fault extends Timed, Run extends Played<Fault>>(
   failed: Run & Played<Fault>,
@@ -26,7 +26,7 @@ export async function shrink<Fault extends Timed, Run extends Played<Fault>>(
   let spent = 0
 
   async function attempt(faults: readonly Fault[]): Promise<boolean> {
-    if (spent > effort) return false
+    if (spent > maxSteps) return false
     const run = await replay(faults)
     spent += run.steps + overhead
     if (violated(run) !== violated(failed) || !simpler(run, best)) return false
@@ -35,19 +35,19 @@ export async function shrink<Fault extends Timed, Run extends Played<Fault>>(
   }
 
   async function without(unwanted: (fault: Fault, index: number) => boolean): Promise<void> {
-    if (spent > effort) return
+    if (spent > maxSteps) return
     const faults = best.faults.filter((fault, i) => 'scheduled' in fault || !unwanted(fault, i))
     if (faults.length < best.faults.length) await attempt(faults)
   }
 
   /** Closes the gap before a fault, wholly or by half. */
-  async function sooner(index: number, share: number): Promise<boolean> {
+  async function closeGap(index: number, share: number): Promise<boolean> {
     const { faults } = best
     const by = Math.floor(((faults[index]?.at ?? 0) - (faults[index - 1]?.at ?? 0)) * share)
     return by > 0 && attempt(advanced(faults, index, by))
   }
 
-  /** Some faults only hold things up until the next one comes: that one takes their time. */
+  /** Removes a fault and moves the next one to its time, since some faults only delay the run until the next. */
   async function skip(index: number): Promise<boolean> {
     const [gone, next] = best.faults.slice(index, index + 2)
     if (!gone || !next || 'scheduled' in gone) return false
@@ -59,11 +59,11 @@ export async function shrink<Fault extends Timed, Run extends Played<Fault>>(
     await without(() => true)
     for (const kind of new Set(best.faults.map(fault => fault.kind))) await without(fault => fault.kind === kind)
     for (let size = 2 ** Math.floor(Math.log2(best.faults.length)); size >= 1; size /= 2)
-      // Pairs at every place: a fault and its end often go only together.
+      // Every adjacent pair is tried, since a fault and its repair can often be removed only together.
       for (let end = best.faults.length; end > 0; end -= size === 2 ? 1 : size)
         await without((_, i) => i >= end - size && i < end)
-    for (let i = 0; i < best.faults.length && spent <= effort; i++)
-      if (!(await skip(i)) && !(await sooner(i, 1))) await sooner(i, 0.5)
+    for (let i = 0; i < best.faults.length && spent <= maxSteps; i++)
+      if (!(await skip(i)) && !(await closeGap(i, 1))) await closeGap(i, 0.5)
   }
   return best
 }

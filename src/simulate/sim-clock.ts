@@ -1,43 +1,43 @@
-/** Simulated time: what is due happens in the order of its time, and at one instant in the order in which it was asked for. */
+/** A discrete-event clock. Callbacks run in order of time, and at equal times in the order in which they were scheduled. */
 export interface SimClock {
   /** Milliseconds since the beginning. */
   readonly now: () => number
-  /** Gives what takes it back; doing so late or twice does nothing. */
-  readonly at: (time: number, act: () => void) => () => void
-  /** Lets time pass up to and including `time`; stops early when `until` says so after an act. */
+  /** Schedules a callback and returns a function that cancels it. Cancelling late or twice has no effect. */
+  readonly at: (time: number, callback: () => void) => () => void
+  /** Advances to `time`, inclusive. It stops early if `until` returns true after a callback. */
   readonly run: (time: number, until?: () => boolean) => void
-  /** Nothing is due any more, at any time. */
+  /** Whether no callback is scheduled. */
   readonly idle: () => boolean
 }
 
-interface Due {
+interface Scheduled {
   readonly time: number
   readonly order: number
-  act: (() => void) | undefined
+  callback: (() => void) | undefined
 }
 
 export function simClock(): SimClock {
-  const heap: Due[] = []
+  const heap: Scheduled[] = []
   let now = 0
   let order = 0
 
   return {
     now: () => now,
-    idle: () => heap.every(due => !due.act),
-    at: (time, act) => {
-      const due: Due = { time: Math.max(time, now), order: order++, act }
-      push(heap, due)
+    idle: () => heap.every(event => !event.callback),
+    at: (time, callback) => {
+      const event: Scheduled = { time: Math.max(time, now), order: order++, callback }
+      push(heap, event)
       return () => {
-        due.act = undefined
+        event.callback = undefined
       }
     },
     run: (time, until) => {
       for (let next = heap[0]; next && next.time <= time; next = heap[0]) {
         pop(heap)
-        const { act } = next
-        if (!act) continue
+        const { callback } = next
+        if (!callback) continue
         now = next.time
-        act()
+        callback()
         if (until?.()) return
       }
       now = Math.max(now, time)
@@ -45,33 +45,33 @@ export function simClock(): SimClock {
   }
 }
 
-function before(a: Due, b: Due): boolean {
+function before(a: Scheduled, b: Scheduled): boolean {
   return a.time < b.time || (a.time === b.time && a.order < b.order)
 }
 
 /** A binary heap, the earliest first. */
-function push(heap: Due[], due: Due): void {
+function push(heap: Scheduled[], event: Scheduled): void {
   let at = heap.length
-  heap.push(due)
+  heap.push(event)
   while (at > 0) {
     const above = (at - 1) >> 1
-    if (!before(due, heap[above] as Due)) break
-    heap[at] = heap[above] as Due
+    if (!before(event, heap[above] as Scheduled)) break
+    heap[at] = heap[above] as Scheduled
     at = above
   }
-  heap[at] = due
+  heap[at] = event
 }
 
-function pop(heap: Due[]): void {
-  const last = heap.pop() as Due
+function pop(heap: Scheduled[]): void {
+  const last = heap.pop() as Scheduled
   if (heap.length === 0) return
   let at = 0
   for (;;) {
     let below = 2 * at + 1
     if (below >= heap.length) break
-    if (below + 1 < heap.length && before(heap[below + 1] as Due, heap[below] as Due)) below++
-    if (!before(heap[below] as Due, last)) break
-    heap[at] = heap[below] as Due
+    if (below + 1 < heap.length && before(heap[below + 1] as Scheduled, heap[below] as Scheduled)) below++
+    if (!before(heap[below] as Scheduled, last)) break
+    heap[at] = heap[below] as Scheduled
     at = below
   }
   heap[at] = last

@@ -1,8 +1,8 @@
-import type { FaultAct } from './fault-script.ts'
+import type { ScriptedFault } from './fault-script.ts'
 import type { Sim } from './sim.ts'
 
 /** Plays a fault script in a simulated cluster whose nodes are up; stops early when a node halts. */
-export function playFaults(sim: Sim, acts: readonly FaultAct[]): void {
+export function playFaults(sim: Sim, acts: readonly ScriptedFault[]): void {
   for (const act of acts) {
     sim.run(Math.max(0, act.at - sim.clock.now()))
     if (sim.halted() || act.kind === 'stop') return
@@ -10,7 +10,7 @@ export function playFaults(sim: Sim, acts: readonly FaultAct[]): void {
   }
 }
 
-function play(sim: Sim, act: FaultAct): void {
+function play(sim: Sim, act: ScriptedFault): void {
   switch (act.kind) {
     case 'kill':
       for (const node of act.nodes) if (sim.up(node)) sim.crash(node, 'now')

@@ -2,11 +2,11 @@ import type { AnyMachine, Context, MachineState, Named, NodeId } from '../core/m
 import type { NodeStep } from '../core/stack.ts'
 import { rec, type Value } from '../core/value.ts'
 
-/** The monitors of a model, watching the signals of all nodes as they come. */
+/** The monitors of a model, which observe the signals of all nodes. */
 export interface Watching {
   readonly step: (node: NodeId, step: NodeStep) => void
   readonly crash: (node: NodeId) => void
-  /** A signal of the world, told as if it were of this node. */
+  /** Passes a signal of the world to the monitors, attributed to the node `at`. */
   readonly hear: (signal: Named, at: NodeId) => void
   /** The first assertion that did not hold. */
   readonly broken: () =>

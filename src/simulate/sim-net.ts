@@ -2,19 +2,25 @@ import type { Named, NodeId } from '../core/machine.ts'
 import type { Random } from '../core/random.ts'
 import type { SimClock } from './sim-clock.ts'
 
-/** How messages travel: uniformly between `least` and `most` milliseconds, each lost or doubled with a probability. */
+/**
+ * The quality of a network. Latency is uniform between `least` and `most` milliseconds; `loss` and `duplicate` are
+ * probabilities.
+ */
 export interface Links {
   readonly least: number
   readonly most: number
   readonly loss: number
   readonly duplicate: number
-  /** Milliseconds that a node takes for one message. Without it two nodes that answer each other twofold stop time. */
+  /**
+   * Milliseconds that a node needs per message. At 0, nodes that answer each message with two would keep time from
+   * advancing.
+   */
   readonly service: number
-  /** How many messages may be under way to a node, as in the buffer of its socket; more are lost. */
+  /** The number of messages that may be in flight to a node, like its socket buffer. Further messages are lost. */
   readonly capacity: number
 }
 
-/** One millisecond for each message, which is never lost: for scripts. */
+/** A network for scripted runs: every message arrives after one millisecond. */
 export const calmLinks: Links = { least: 1, most: 1, loss: 0, duplicate: 0, service: 0, capacity: 1000 }
 /** A busy network, and nodes of about the speed of a real one. */
 export const roughLinks: Links = { least: 0.1, most: 5, loss: 0.02, duplicate: 0.01, service: 0.05, capacity: 500 }
@@ -25,20 +31,20 @@ export interface InFlight {
   readonly message: Named
 }
 
-/** A network of datagrams with all the faults it may have. Who is up is not its business. */
+/** An unreliable datagram network. It does not know which nodes are up. */
 export interface SimNet {
   readonly send: (from: NodeId, to: NodeId, message: Named) => void
-  /** In the order in which they were sent. */
+  /** Lists the messages in the order in which they were sent. */
   readonly inFlight: () => readonly InFlight[]
-  /** Hands over, or loses, one message that is in flight; otherwise it takes its time, or arrives. */
+  /** These two deliver or drop a message at once, instead of at its arrival time. */
   readonly deliver: (one: InFlight) => void
   readonly lose: (one: InFlight) => void
-  /** From now on the next message that `fits` is lost, once. */
-  readonly loseNext: (fits: (one: InFlight) => boolean) => void
+  /** Drops the next message that `matches`. */
+  readonly loseNext: (matches: (one: InFlight) => boolean) => void
   readonly reach: Reach
 }
 
-/** Who reaches whom: blocks of a split, and one-way cuts. */
+/** The connectivity of the network: the blocks of a partition, and one-way cuts. */
 export interface Reach {
   readonly reaches: (from: NodeId, to: NodeId) => boolean
   readonly healed: () => boolean
@@ -72,11 +78,11 @@ export function reach(): Reach {
 }
 
 export function simNet(clock: SimClock, r: Random, links: Links, arrive: (one: InFlight) => void): SimNet {
-  const flying = new Map<InFlight, () => void>()
+  const inFlight = new Map<InFlight, () => void>()
   const connected = reach()
   const pending = new Map<NodeId, number>()
   const free = new Map<NodeId, number>()
-  let doomed: ((one: InFlight) => boolean) | undefined
+  let toLose: ((one: InFlight) => boolean) | undefined
 
   const count = (to: NodeId, by: 1 | -1) => pending.set(to, (pending.get(to) ?? 0) + by)
 
@@ -84,17 +90,17 @@ export function simNet(clock: SimClock, r: Random, links: Links, arrive: (one: I
     if ((pending.get(one.to) ?? 0) >= links.capacity) return
     count(one.to, 1)
     const land = clock.at(clock.now() + delay, () => arriveIfReached(one))
-    flying.set(one, land)
+    inFlight.set(one, land)
   }
 
   function take(one: InFlight): boolean {
-    flying.get(one)?.()
-    if (!flying.delete(one)) return false
+    inFlight.get(one)?.()
+    if (!inFlight.delete(one)) return false
     count(one.to, -1)
     return true
   }
 
-  /** What set out before a split does not get through it either. At the node it waits for those before it. */
+  /** A partition also drops the messages that were already in flight. At the receiver, messages queue for service. */
   function arriveIfReached(one: InFlight): void {
     if (!take(one) || !connected.reaches(one.from, one.to)) return
     if (links.service === 0) {
@@ -118,18 +124,18 @@ export function simNet(clock: SimClock, r: Random, links: Links, arrive: (one: I
       if (from === to)
         launch(one, links.least) // neither lost nor overtaken
       else if (connected.reaches(from, to)) {
-        if (doomed?.(one)) doomed = undefined
+        if (toLose?.(one)) toLose = undefined
         else if (!(links.loss > 0 && r.chance(links.loss))) {
           launch(one, delay())
           if (links.duplicate > 0 && r.chance(links.duplicate)) launch({ ...one }, delay())
         }
       }
     },
-    inFlight: () => [...flying.keys()],
+    inFlight: () => [...inFlight.keys()],
     deliver: arriveIfReached,
     lose: one => void take(one),
-    loseNext: fits => {
-      doomed = fits
+    loseNext: matches => {
+      toLose = matches
     },
   }
 }

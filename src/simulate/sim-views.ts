@@ -5,15 +5,15 @@ import { type RoundRules, round, speak } from '../core/views.ts'
 import { signalOf, signalsLeaving } from '../runtime/host/signals.ts'
 import type { ViewSignals } from '../runtime/model/ring-views.ts'
 
-/** Abstract membership: whoever can talk to each other has one view, and hears the same in the same order. */
+/** An abstract membership service. Connected nodes share a view, and receive the same multicasts in the same order. */
 export interface Membership {
-  /** Installs a view wherever who can talk to whom is not what was installed last. */
+  /** Installs a new view in each connected component that differs from the last view of its members. */
   readonly settle: () => void
   /** A node went down. */
   readonly gone: (node: NodeId) => void
-  /** A node is in the middle of a step, and this is what it did. */
-  readonly said: (node: NodeId, step: NodeStep) => void
-  /** To be called when no node is stepping: what was multicast outside a round goes to the views of those who did. */
+  /** Collects the signals that a node emitted in its current step. */
+  readonly emitted: (node: NodeId, step: NodeStep) => void
+  /** Delivers the multicasts that were sent outside a round. No node may be in a step. */
   readonly pass: () => void
 }
 
@@ -23,34 +23,34 @@ export interface MembershipOptions {
   readonly nodes: readonly NodeId[]
   readonly up: (node: NodeId) => boolean
   readonly connected: (a: NodeId, b: NodeId) => boolean
-  readonly hear: (node: NodeId, signal: Named) => void
-  /** Whether a node takes a signal at all: who does not hear of turns has none. */
-  readonly hears: (node: NodeId, signal: string) => boolean
+  readonly signal: (node: NodeId, signal: Named) => void
+  /** Whether a node handles a signal. A node that does not handle the signal for turns gets no turn. */
+  readonly handles: (node: NodeId, signal: string) => boolean
 }
 
 export function membership(options: MembershipOptions): Membership {
-  const { signals, nodes, up, connected, hear, hears } = options
+  const { signals, nodes, up, connected, signal: send, handles } = options
   const views = new Map<NodeId, readonly NodeId[]>()
-  // The hosts keep the states; a round only needs to know what was said in which step.
+  // The hosts hold the states. A round only needs the signals that each step emitted.
   const states = new Map<NodeId, undefined>()
   const waiting: { readonly node: NodeId; readonly signals: readonly Named[] }[] = []
-  let listening: Named[] | undefined
+  let collected: Named[] | undefined
 
-  function heard(node: NodeId, signal: Named) {
-    const said: Named[] = []
-    listening = said
-    if (up(node)) hear(node, signal)
-    listening = undefined
-    return { state: undefined, signals: said }
+  function step(node: NodeId, signal: Named) {
+    const emitted: Named[] = []
+    collected = emitted
+    if (up(node)) send(node, signal)
+    collected = undefined
+    return { state: undefined, signals: emitted }
   }
 
   const rules: RoundRules<undefined> = {
-    install: (node, _, members) => heard(node, signalOf(signals.installed, [ringOf(members), setOf(members)])),
+    install: (node, _, members) => step(node, signalOf(signals.installed, [ringOf(members), setOf(members)])),
     turn: node => {
       const { turns } = signals
-      return turns && hears(node, turns.name) ? heard(node, signalOf(turns, [])) : undefined
+      return turns && handles(node, turns.name) ? step(node, signalOf(turns, [])) : undefined
     },
-    deliver: (node, _, payload, from) => heard(node, signalOf(signals.deliver, [payload, from])),
+    deliver: (node, _, payload, from) => step(node, signalOf(signals.deliver, [payload, from])),
     multicast: signal =>
       signal.kind === signals.multicast.name ? (signal as unknown as { payload: unknown }).payload : undefined,
     left: () => undefined,
@@ -69,9 +69,9 @@ export function membership(options: MembershipOptions): Membership {
       }
     },
     gone: node => void views.delete(node),
-    said: (node, step) => {
+    emitted: (node, step) => {
       const signals = signalsLeaving(step)
-      if (listening) listening.push(...signals)
+      if (collected) collected.push(...signals)
       else if (signals.length > 0) waiting.push({ node, signals })
     },
     pass: () => {
@@ -85,7 +85,7 @@ function ringOf(members: readonly NodeId[]) {
   return rec({ rep: members[0] as NodeId, seq: 0 })
 }
 
-/** Ascending by their lowest nodes. */
+/** Returns the connected components, ordered by their lowest nodes. */
 function components(nodes: readonly NodeId[], connected: (a: NodeId, b: NodeId) => boolean): NodeId[][] {
   const left = new Set(nodes)
   return nodes.flatMap(first => {

@@ -12,103 +12,106 @@ import { type Membership, membership } from './sim-views.ts'
 
 export interface SimOptions {
   readonly nodes: readonly Node[]
-  /** For latencies, losses and ranged timers. Equal seeds, equal runs. */
+  /** Seeds latencies, losses and ranged timers. Equal seeds give equal runs. */
   readonly seed: number
-  /** Messages over links, or carried by the caller to `deliver`, or an abstract membership under the stack. */
+  /**
+   * Messages travel over a simulated network, or the caller carries them to `deliver`, or an abstract membership replaces
+   * them.
+   */
   readonly world:
     | { readonly kind: 'links'; readonly links: Links }
     | { readonly kind: 'carried'; readonly send: (from: NodeId, to: NodeId, message: Named) => void }
     | { readonly kind: 'views'; readonly signals: ViewSignals }
   /** A node whose stack emits this signal goes down at once. */
   readonly gone?: string
-  /** With it messages travel as bytes, as between real nodes. */
+  /** With a codec, messages are encoded and decoded, as between real nodes. */
   readonly codec?: Codec
-  /** One trace a node. */
+  /** Receives the lines of each node's trace. */
   readonly record?: (node: NodeId, line: string) => void
-  /** For the headers of traces. */
+  /** The name of the model, for the headers of traces. */
   readonly model?: string
-  /** How fast the clocks of nodes run, where that is not 1. */
+  /** The rates of the nodes' clocks. The default is 1. */
   readonly rates?: ReadonlyMap<NodeId, number>
-  /** After each step of any node. `torn`: the node crashes before any effect of it leaves. */
+  /** Called after each step. If the step is `torn`, the node crashes before it performs any effect. */
   readonly observe?: (node: NodeId, step: NodeStep, torn: boolean) => void
   readonly onDown?: (node: NodeId) => void
 }
 
-/** A cluster in one process, on simulated clocks, disks and networks; the nodes are hosts like any other. */
+/** A cluster in one process. Its nodes are ordinary hosts on simulated clocks, disks and networks. */
 export interface Sim {
   readonly clock: SimClock
   readonly reach: Reach
   /** Absent unless the world is links. */
   readonly net: SimNet | undefined
   readonly up: (node: NodeId) => boolean
-  /** Of a node that is down: what it would start with. */
+  /** For a node that is down, this is the state with which it would start. */
   readonly state: (node: NodeId) => NodeState
-  /** Why a node halted by itself, the first that did. */
+  /** The first node that halted by itself, and the reason. */
   readonly halted: () => { readonly node: NodeId; readonly why: Error } | undefined
   readonly start: (node: NodeId) => void
-  /** Their first view has them all. */
+  /** Starts the nodes so that their first view contains them all. */
   readonly startTogether: (nodes: readonly NodeId[]) => void
   /** A crash and a start, with no view in between. */
   readonly reboot: (node: NodeId) => void
-  /** How often it was started. */
-  readonly lives: (node: NodeId) => number
-  /** Ends the traces of all nodes in good order; none of them sees another go. */
+  /** Counts the starts of a node. */
+  readonly incarnations: (node: NodeId) => number
+  /** Ends the traces of all nodes cleanly, without a membership change. */
   readonly finish: () => void
-  /** On the node's own clock. */
+  /** Reads the node's own clock. */
   readonly now: (node: NodeId) => number
-  /** Something that a node does at this time, or once it is no longer paused; not if it goes down before. */
+  /** Schedules a callback of a node. A pause delays it, and it is cancelled if the node goes down. */
   readonly at: (node: NodeId, time: number, act: () => void) => () => void
-  /** The same after so long on its own clock. */
+  /** As `at`, but after a delay on the clock of the node. */
   readonly after: (node: NodeId, ms: number, act: () => void) => () => void
   readonly deliver: (from: NodeId, to: NodeId, message: Named) => void
-  /** Stops in good order: the last line of its trace says so. */
+  /** Stops a node cleanly, which the last line of its trace records. */
   readonly stop: (node: NodeId) => void
-  /** Between two steps, or within the next one: what it then saves stays, what it sends is lost. */
+  /** Crashes a node between two steps, or within the next one: that step saves its state, but its messages are lost. */
   readonly crash: (node: NodeId, when: 'now' | 'within its next step') => void
-  /** The node does nothing, and does not know. */
+  /** Suspends a node, as SIGSTOP does. */
   readonly pause: (node: NodeId) => void
   readonly resume: (node: NodeId) => void
   readonly paused: (node: NodeId) => boolean
-  readonly hear: (node: NodeId, signal: Named) => boolean
+  readonly signal: (node: NodeId, signal: Named) => boolean
   readonly fire: (node: NodeId, machine: string, timer: Named) => boolean
   /** To be called after `reach` was changed from outside. */
   readonly reconnected: () => void
   readonly run: (ms: number) => void
 }
 
-interface Place {
+interface SimNode {
   readonly node: Node
   host: Host | undefined
-  kept: NodeState | undefined
-  lives: number
-  deaths: number
-  /** What waits for a paused node; absent while it runs. */
+  stored: NodeState | undefined
+  incarnations: number
+  shutdowns: number
+  /** The callbacks that wait for a paused node. It is absent while the node runs. */
   waiting: (() => void)[] | undefined
-  dying: boolean
+  crashing: boolean
 }
 
 export function createSim(options: SimOptions): Sim {
   const clock = simClock()
   const r = random(options.seed)
-  const places = new Map<NodeId, Place>(
+  const simNodes = new Map<NodeId, SimNode>(
     options.nodes.map(node => [
       node.self,
-      { node, host: undefined, kept: undefined, lives: 0, deaths: 0, waiting: undefined, dying: false },
+      { node, host: undefined, stored: undefined, incarnations: 0, shutdowns: 0, waiting: undefined, crashing: false },
     ]),
   )
-  const leavers: Place[] = []
+  const departing: SimNode[] = []
   let halted: { node: NodeId; why: Error } | undefined
-  const place = (node: NodeId): Place => {
-    const found = places.get(node)
+  const simNode = (node: NodeId): SimNode => {
+    const found = simNodes.get(node)
     if (!found) throw new RangeError(`no node ${node}`)
     return found
   }
-  const up = (node: NodeId) => place(node).host !== undefined
+  const up = (node: NodeId) => simNode(node).host !== undefined
   const rate = (node: NodeId) => options.rates?.get(node) ?? 1
   const now = (node: NodeId) => clock.now() * rate(node)
-  const after: Sim['after'] = (node, ms, act) => due(node, clock.now() + ms / rate(node), act)
+  const after: Sim['after'] = (node, ms, act) => schedule(node, clock.now() + ms / rate(node), act)
   const deliver: Sim['deliver'] = (from, to, message) =>
-    whenAwake(place(to), () => place(to).host?.deliver(from, message))
+    whenRunning(simNode(to), () => simNode(to).host?.deliver(from, message))
 
   const net =
     options.world.kind === 'links'
@@ -119,34 +122,34 @@ export function createSim(options: SimOptions): Sim {
     options.world.kind === 'views'
       ? membership({
           signals: options.world.signals,
-          nodes: [...places.keys()].sort((a, b) => a - b),
+          nodes: [...simNodes.keys()].sort((a, b) => a - b),
           up,
           connected: (a, b) => connections.reaches(a, b) && connections.reaches(b, a),
-          hear: (node, signal) => void place(node).host?.hear(signal),
-          hears: (node, signal) => hears(place(node).node.stack, signal),
+          signal: (node, signal) => void simNode(node).host?.hear(signal),
+          handles: (node, signal) => hears(simNode(node).node.stack, signal),
         })
       : undefined
 
-  function due(node: NodeId, time: number, act: () => void): () => void {
-    const at = place(node)
-    const { deaths } = at
-    return clock.at(time, () => at.deaths === deaths && whenAwake(at, act))
+  function schedule(node: NodeId, time: number, act: () => void): () => void {
+    const at = simNode(node)
+    const { shutdowns } = at
+    return clock.at(time, () => at.shutdowns === shutdowns && whenRunning(at, act))
   }
 
-  function whenAwake(at: Place, act: () => void): void {
+  function whenRunning(at: SimNode, act: () => void): void {
     if (at.waiting) at.waiting.push(act)
-    else done(act())
+    else afterStep(act())
   }
 
-  /** After anything that made a node step: what it said reaches its view, and who said that it goes is gone. */
-  function done<T>(result: T): T {
+  /** Runs after any input: delivers the multicasts to the views, and takes down the nodes that crashed or left. */
+  function afterStep<T>(result: T): T {
     views?.pass()
-    for (let at = leavers.shift(); at; at = leavers.shift()) if (at.host) down(at)
+    for (let at = departing.shift(); at; at = departing.shift()) if (at.host) down(at)
     return result
   }
 
   function send(from: NodeId, to: NodeId, message: Named): void {
-    if (!places.has(to) || place(from).dying) return
+    if (!simNodes.has(to) || simNode(from).crashing) return
     if (options.world.kind === 'carried') options.world.send(from, to, message)
     if (!net) return
     const bytes = options.codec?.encode(message, from)
@@ -155,7 +158,7 @@ export function createSim(options: SimOptions): Sim {
     else if ('message' in arrived) net.send(arrived.from ?? from, to, arrived.message)
   }
 
-  function portsOf(at: Place): Ports {
+  function portsOf(at: SimNode): Ports {
     const self = at.node.self
     const choices = r.fork(1000 + self)
     return {
@@ -165,39 +168,39 @@ export function createSim(options: SimOptions): Sim {
       after: (ms, fire) => after(self, ms, fire),
       choose: choices.between,
       save: state => {
-        at.kept = state
+        at.stored = state
       },
       record: options.record && (line => options.record?.(self, line)),
       observe: step => {
-        options.observe?.(self, step, at.dying)
-        if (at.dying || (options.gone !== undefined && emits(step, options.gone))) leavers.push(at)
-        if (!at.dying) views?.said(self, step)
+        options.observe?.(self, step, at.crashing)
+        if (at.crashing || (options.gone !== undefined && emits(step, options.gone))) departing.push(at)
+        if (!at.crashing) views?.emitted(self, step)
       },
     }
   }
 
-  function down(at: Place, orderly = false): void {
+  function down(at: SimNode, orderly = false): void {
     end(at, orderly)
     views?.settle()
   }
 
-  function end(at: Place, orderly: boolean): void {
+  function end(at: SimNode, orderly: boolean): void {
     at.host?.stop(orderly)
     at.host = undefined
     at.waiting = undefined
-    at.dying = false
-    at.deaths++
+    at.crashing = false
+    at.shutdowns++
     views?.gone(at.node.self)
     options.onDown?.(at.node.self)
   }
 
   function startTogether(nodes: readonly NodeId[]): void {
     for (const node of nodes) {
-      const at = place(node)
+      const at = simNode(node)
       if (at.host) throw new Error(`node ${node} is up`)
       at.host = createHost(at.node, portsOf(at), {
-        incarnation: at.lives++,
-        ...(at.kept && { kept: at.kept }),
+        incarnation: at.incarnations++,
+        ...(at.stored && { kept: at.stored }),
         ...(options.model !== undefined && { model: options.model }),
         changes: true,
         onHalt: why => {
@@ -206,39 +209,47 @@ export function createSim(options: SimOptions): Sim {
       })
       at.host.start()
     }
-    done(views?.settle())
+    afterStep(views?.settle())
   }
 
   return {
-    ...{ clock, reach: connections, net, up, now, at: due, after, deliver, startTogether },
-    state: node => place(node).host?.state() ?? initialState(place(node).node, place(node).kept),
+    clock,
+    reach: connections,
+    net,
+    up,
+    now,
+    at: schedule,
+    after,
+    deliver,
+    startTogether,
+    state: node => simNode(node).host?.state() ?? initialState(simNode(node).node, simNode(node).stored),
     halted: () => halted,
-    lives: node => place(node).lives,
+    incarnations: node => simNode(node).incarnations,
     start: node => startTogether([node]),
     reboot: node => {
-      end(place(node), false)
+      end(simNode(node), false)
       startTogether([node])
     },
-    stop: node => down(place(node), true),
+    stop: node => down(simNode(node), true),
     finish: () => {
-      for (const { host } of places.values()) host?.stop(true)
+      for (const { host } of simNodes.values()) host?.stop(true)
     },
     crash: (node, when) => {
-      if (when === 'now') down(place(node))
-      else place(node).dying = true
+      if (when === 'now') down(simNode(node))
+      else simNode(node).crashing = true
     },
-    paused: node => place(node).waiting !== undefined,
+    paused: node => simNode(node).waiting !== undefined,
     pause: node => {
-      if (up(node)) place(node).waiting ??= []
+      if (up(node)) simNode(node).waiting ??= []
     },
     resume: node => {
-      const at = place(node)
+      const at = simNode(node)
       const waiting = at.waiting ?? []
       at.waiting = undefined
-      for (const act of waiting) whenAwake(at, act)
+      for (const act of waiting) whenRunning(at, act)
     },
-    hear: (node, signal) => done(place(node).host?.hear(signal) ?? false),
-    fire: (node, machine, timer) => done(place(node).host?.fire(machine, timer) ?? false),
+    signal: (node, signal) => afterStep(simNode(node).host?.hear(signal) ?? false),
+    fire: (node, machine, timer) => afterStep(simNode(node).host?.fire(machine, timer) ?? false),
     reconnected: () => views?.settle(),
     run: ms => clock.run(clock.now() + ms, () => halted !== undefined),
   }

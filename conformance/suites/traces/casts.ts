@@ -49,7 +49,7 @@ export function resources(fencing = true): Cast {
           sim.clock.at(sim.clock.now() + (job.task === 'stop' ? 300 : 30), () => {
             if (!sim.up(node)) return void running.delete(node)
             const code = act(running, node, job)
-            sim.hear(node, rec({ kind: 'Ended', job, ending: rec({ status: 0, code, at: 0, reason: '' }) }))
+            sim.signal(node, rec({ kind: 'Ended', job, ending: rec({ status: 0, code, at: 0, reason: '' }) }))
           })
         }
         if (signal.kind === 'Survey') {
@@ -63,7 +63,7 @@ export function resources(fencing = true): Cast {
           })
           const topology = rec({ levels: new List([]), devices: List.of(power) })
           sim.clock.at(sim.clock.now(), () =>
-            sim.hear(node, rec({ kind: 'Surveyed', node: (signal as Survey).node, topology })),
+            sim.signal(node, rec({ kind: 'Surveyed', node: (signal as Survey).node, topology })),
           )
         }
         if (signal.kind === 'Shoot') {
@@ -71,7 +71,7 @@ export function resources(fencing = true): Cast {
           sim.clock.at(sim.clock.now() + 30, () => {
             if (sim.up(victim)) sim.crash(victim, 'now')
             running.delete(victim)
-            sim.hear(node, rec({ kind: 'Shot', device, node: victim, done: true }))
+            sim.signal(node, rec({ kind: 'Shot', device, node: victim, done: true }))
           })
         }
       }

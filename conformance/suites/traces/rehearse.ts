@@ -68,7 +68,7 @@ export function rehearse(
         sim.stop(act.node)
         break
       case 'tell':
-        sim.hear(act.node, act.signal)
+        sim.signal(act.node, act.signal)
         break
       case 'split':
         sim.reach.split(act.groups)

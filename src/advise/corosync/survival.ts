@@ -126,7 +126,7 @@ function halvesOf(
     return simulate(sim => {
       sim.reach.split([one, other])
       sim.reconnected()
-      if (deviceChooses) for (const id of other) sim.hear(id, rec({ kind: 'LoseArbiter' }))
+      if (deviceChooses) for (const id of other) sim.signal(id, rec({ kind: 'LoseArbiter' }))
       return { one, other, on: [one, other].filter(part => anyQuorate(sim, part)) }
     })
   })

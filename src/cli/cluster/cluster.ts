@@ -16,7 +16,7 @@ import { standingLabels } from '../../report/status-text.ts'
 import { leftOut } from '../../runtime/control/configure.ts'
 import type { ViewStatus } from '../../runtime/groups/view-status.ts'
 import { wrongGroup } from '../../runtime/protocol/request.ts'
-import { type FaultAct, printFaults, randomFaults, readFaults } from '../../simulate/fault-script.ts'
+import { printFaults, randomFaults, readFaults, type ScriptedFault } from '../../simulate/fault-script.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
 import { loadCib, membersOf } from '../shared/load-cib.ts'
@@ -50,7 +50,7 @@ export type ClusterResult =
       readonly kind: 'ran'
       readonly directory: string
       readonly seed: number
-      readonly faults: readonly FaultAct[]
+      readonly faults: readonly ScriptedFault[]
       /** The command that does the same again; the network and the clocks are real, so what comes of it may differ. */
       readonly repeat: string
       readonly run: ClusterRun
@@ -123,7 +123,7 @@ function withViews(group: string, say: (line: string) => void): Pick<RunOptions,
 }
 
 interface Plan {
-  readonly acts: readonly FaultAct[]
+  readonly acts: readonly ScriptedFault[]
   readonly refused?: { readonly diagnostics: readonly Diagnostic[]; readonly why: string }
 }
 

@@ -46,7 +46,7 @@ test('a node tells of its group with views: what is open, what is not and why, a
   sim.run(3000)
   expect(views(1)).toMatchObject({ group: 'db', phase: 'blocked', reason: 'nobody', standing: 'left' })
   expect(lines(1)).toEqual(['no view: no-quorum'])
-  for (const id of [1, 2, 3]) sim.hear(id, join)
+  for (const id of [1, 2, 3]) sim.signal(id, join)
   sim.run(1000)
   const { view } = views(1) ?? {}
   expect(view).toMatchObject({ members: [1, 2, 3] })
@@ -65,7 +65,7 @@ test('a node tells of its group with views: what is open, what is not and why, a
   sim.run(6000)
   expect(lines(3)).toEqual([expect.stringMatching(/^evicted \(behind\): view \d+ of lineage \S+ continues with 1 2$/)])
   expect(views(3)).toMatchObject({ phase: 'stable', standing: 'evicted' })
-  sim.hear(3, join)
+  sim.signal(3, join)
   sim.run(1000)
   expect(lines(3)).toEqual([expect.stringMatching(/^view \d+ of lineage \S+ of 1 2 3$/)])
 })

@@ -1,7 +1,7 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { signalOf } from '../../runtime/host/signals.ts'
-import { linkOf, type Sending } from '../fault.ts'
+import { linkOf, type Transmission } from '../fault.ts'
 import type { Sim } from '../sim.ts'
 import type { FaultSource } from './source.ts'
 import { latencyOf } from './timing.ts'
@@ -10,29 +10,29 @@ import { latencyOf } from './timing.ts'
 interface Link {
   readonly from: NodeId
   readonly to: NodeId
-  /** What takes back each message that is under way. */
+  /** The functions that cancel the messages in flight. */
   readonly flying: Set<() => void>
-  /** Datagrams that were under way when the link went down. */
+  /** Datagrams that were in flight when the link went down. */
   readonly held: Named[]
-  /** When the last thing on a connection arrives. */
+  /** The arrival time of the last message on a connection. */
   last: number
   open: boolean
 }
 
-/** The `links` of a model's world, with the meaning that they have in a search. Chance is the fault source's alone. */
+/** The `links` of a model's world, with the same semantics as in a search. All randomness comes from the fault source. */
 export class Links {
   readonly #model: ClosedModel
   readonly #sim: Sim
-  readonly #mishap: FaultSource['mishap']
+  readonly #messageFault: FaultSource['messageFault']
   readonly #links: readonly (readonly Link[])[]
-  readonly #latest = new Map<string, Sending>()
+  readonly #latest = new Map<string, Transmission>()
   readonly #stream: boolean
   readonly #usual: number
 
-  constructor(model: ClosedModel, sim: Sim, mishap: FaultSource['mishap']) {
+  constructor(model: ClosedModel, sim: Sim, messageFault: FaultSource['messageFault']) {
     this.#model = model
     this.#sim = sim
-    this.#mishap = mishap
+    this.#messageFault = messageFault
     this.#stream = model.world.transport === 'stream'
     this.#usual = latencyOf(model).usual
     this.#links = model.nodes.map(({ self: from }) =>
@@ -44,10 +44,10 @@ export class Links {
     const link = this.#links[from - 1]?.[to - 1]
     if (!link?.open) return
     // A node's messages to itself never touch the network.
-    const mishap = from === to ? undefined : this.#mishap(this.#sending(link, message.kind))
-    if (mishap?.kind === 'lose') return
-    if (mishap?.kind !== 'delay') this.#launch(link, message, this.#usual)
-    if (mishap) this.#launch(link, message, mishap.ms)
+    const messageFault = from === to ? undefined : this.#messageFault(this.#transmission(link, message.kind))
+    if (messageFault?.kind === 'lose') return
+    if (messageFault?.kind !== 'delay') this.#launch(link, message, this.#usual)
+    if (messageFault) this.#launch(link, message, messageFault.ms)
   }
 
   /** A node went down. Datagrams to it survive a reboot; what it had sent still arrives. */
@@ -58,7 +58,7 @@ export class Links {
     }
   }
 
-  /** To be called when who reaches whom has changed. */
+  /** To be called after the connectivity has changed. */
   reconnected(): void {
     const { reaches } = this.#sim.reach
     for (const link of this.#links.flat()) {
@@ -72,13 +72,13 @@ export class Links {
     }
   }
 
-  #sending({ from, to }: Link, message: string): Sending {
+  #transmission({ from, to }: Link, message: string): Transmission {
     const at = this.#sim.clock.now()
     const name = linkOf({ from, to, message })
     const before = this.#latest.get(name)
-    const sending = { at, from, to, message, nth: before?.at === at ? before.nth + 1 : 0 }
-    this.#latest.set(name, sending)
-    return sending
+    const transmission = { at, from, to, message, nth: before?.at === at ? before.nth + 1 : 0 }
+    this.#latest.set(name, transmission)
+    return transmission
   }
 
   #launch(link: Link, message: Named, ms: number): void {
@@ -94,7 +94,7 @@ export class Links {
     const { notice } = this.#model.world
     if (notice && this.#sim.up(link.to))
       this.#sim.at(link.to, this.#arrival(link, this.#usual), () =>
-        this.#sim.hear(link.to, signalOf(notice, [link.from])),
+        this.#sim.signal(link.to, signalOf(notice, [link.from])),
       )
   }
 

@@ -16,23 +16,23 @@ export interface Violation {
   readonly beyond?: string
 }
 
-/** Holds one simulated run against the properties and monitors of its model, and keeps the first violation. */
-export class Referee {
+/** Checks a simulation run against the properties and monitors of its model, and records the first violation. */
+export class PropertyChecker {
   violation: Violation | undefined
   /** The `sometimes` properties that came true, and `begins` if it did. */
   readonly seen = new Set<ClosedProperty>()
-  /** The liveness properties that wait for something, with what for by its key. */
-  readonly owed = new Map<ClosedProperty, Map<string, Obligation>>()
+  /** The liveness properties with open obligations, which are indexed by their keys. */
+  readonly pending = new Map<ClosedProperty, Map<string, Obligation>>()
   readonly #model: ClosedModel
   readonly #sim: Sim
   readonly #monitors: Watching
   readonly #view: View
-  /** By node. */
+  /** The fields that the properties read, for each node. */
   readonly #read: readonly (readonly ReadField[])[]
   readonly #states = new Map<NodeId, NodeState>()
-  /** Those whose value may have changed since they were asked. */
+  /** The properties whose value may have changed since they were evaluated. */
   readonly #stale = new Set<ClosedProperty>()
-  /** As a search does, properties are judged from where the model `begins`. */
+  /** Whether the run has reached the state in which the model `begins`. As in a search, checking starts there. */
   begun = false
   #beyond: ClosedProperty | undefined
 
@@ -43,7 +43,7 @@ export class Referee {
     this.#monitors = watchers(machines, name => machines.find(one => one.name === name) as never)
     this.#view = simView(model.nodes, () => sim, this.#monitors.field)
     this.#read = model.nodes.map(node => fieldsRead(node, model.properties))
-    this.changed()
+    this.invalidate()
   }
 
   fail(property: string, why: string): void {
@@ -66,23 +66,23 @@ export class Referee {
     this.#guarded(() => this.#monitors.step(node, step))
   }
 
-  /** A signal of the world, for the monitors. */
-  hear(node: NodeId, signal: Named): void {
+  /** Passes a signal of the world to the monitors. */
+  signal(node: NodeId, signal: Named): void {
     this.#guarded(() => this.#monitors.hear(signal, node))
-    this.changed()
+    this.invalidate()
   }
 
-  /** Something other than a step has happened. */
-  changed(): void {
+  /** Marks all properties as stale, after an event other than a step. */
+  invalidate(): void {
     for (const one of this.#model.properties) this.#stale.add(one)
   }
 
   /** To be called in each state that a search would see. */
-  judge(): void {
+  check(): void {
     this.#guarded(() => {
       const { begins, bounds } = this.#model
       if (!this.begun && begins?.evaluate(this.#view) === false) return
-      for (const one of this.#stale) this.#ask(one)
+      for (const one of this.#stale) this.#evaluate(one)
       if (this.#stale.size > 0) this.#stale.clear()
       this.#beyond ??= bounds.find(one => propertyValueOf(() => one.evaluate(this.#view)) === false)
       this.begun = true
@@ -90,28 +90,28 @@ export class Referee {
     })
   }
 
-  /** Nothing will ever happen again: what is owed now stays so. */
-  atRest(): void {
-    for (const [one, open] of this.owed)
+  /** Fails the open obligations, because no event is left that could meet them. */
+  checkQuiescent(): void {
+    for (const [one, open] of this.pending)
       for (const { instance } of open.values())
-        this.fail(one.name, `${placed(one)}${instance && `, with ${instance}`}, but all nodes are quiescent`)
+        this.fail(one.name, `${located(one)}${instance && `, with ${instance}`}, but all nodes are quiescent`)
   }
 
-  #ask(one: ClosedProperty): void {
+  #evaluate(one: ClosedProperty): void {
     if (one.temporal === 'refines') return
     if (one.temporal === 'always') {
-      if (!one.evaluate(this.#view)) this.fail(one.name, placed(one))
-    } else if (one.temporal !== 'sometimes') this.#follow(one)
+      if (!one.evaluate(this.#view)) this.fail(one.name, located(one))
+    } else if (one.temporal !== 'sometimes') this.#trackLiveness(one)
     else if (!this.seen.has(one) && one.evaluate(this.#view)) this.seen.add(one)
   }
 
-  #follow(one: ClosedProperty): void {
-    const open = this.owed.get(one) ?? new Map<string, Obligation>()
-    // What is to come `eventually` is due once, in the first state.
+  #trackLiveness(one: ClosedProperty): void {
+    const open = this.pending.get(one) ?? new Map<string, Obligation>()
+    // The obligation of `eventually` arises once, in the first state.
     if (one.temporal !== 'eventually' || !this.begun) for (const due of dueIn(this.#view, one)) open.set(due.key, due)
     for (const { key, met } of open.values()) if (propertyValueOf(() => met(this.#view)) === true) open.delete(key)
-    if (open.size > 0) this.owed.set(one, open)
-    else this.owed.delete(one)
+    if (open.size > 0) this.pending.set(one, open)
+    else this.pending.delete(one)
   }
 
   #guarded(act: () => void): void {
@@ -132,7 +132,7 @@ function dueIn(view: View, { each, goal, evaluate }: ClosedProperty): readonly O
 }
 
 interface ReadField {
-  /** Its place in the stack. */
+  /** The index of the machine in the stack. */
   readonly machine: number
   readonly name: string
   readonly readers: ClosedProperty[]
@@ -150,6 +150,6 @@ function fieldsRead({ stack }: Node, properties: readonly ClosedProperty[]): Rea
   return [...fields.values()].filter(one => one.machine >= 0)
 }
 
-function placed({ file, line, text }: ClosedProperty): string {
+function located({ file, line, text }: ClosedProperty): string {
   return `${file}:${line}: ${text}`
 }

@@ -1,7 +1,7 @@
 import { type Fault, faultText } from '../fault.ts'
 import type { Violation } from './property-checker.ts'
 
-/** Faults that are listed; the result has them all. */
+/** The number of faults that the text lists. The result contains all of them. */
 const mostListed = 50
 
 export function reportOf(all: Totals): string {
@@ -33,7 +33,7 @@ function finding({
   ]
 }
 
-/** That nothing was found is worth as much as what was tried. */
+/** Describes what the runs covered, so that the reader can weigh the absence of a violation. */
 function coverage({ seed, injected, unseen, pending, flooded }: Totals): string[] {
   const kinds = Object.entries(injected).map(([kind, count]) => `${kind} ${count.toLocaleString('en-US')}`)
   return [
@@ -61,19 +61,19 @@ export interface Simulation {
   readonly injected: Readonly<Partial<Record<Fault['kind'], number>>>
   /** The `sometimes` properties, and a `begins`, that came true in no run. */
   readonly unseen: readonly string[]
-  /** The liveness properties that still waited at the end of a run, each with the first such seed. */
+  /** The liveness properties with an open obligation at the end of a run, each with the first such seed. */
   readonly pending: Readonly<Record<string, number>>
-  /** Runs that were ended early, since ever more happened in ever less time. */
+  /** The number of runs that ended early because they had too many events per simulated second. */
   readonly flooded: number
   readonly found?: Violation & {
     readonly seed: number
-    /** Shrunk, from so many as `drawn` says. */
+    /** The faults after shrinking. `drawn` is their number before it. */
     readonly faults: readonly Fault[]
     readonly drawn: number
-    /** `false`: the same faults gave another run, so the app has a clock, chance or memory of its own. */
+    /** False if the same faults gave a different run, so that the app must have its own clock, randomness or state. */
     readonly repeatable: boolean
   }
-  /** All of this for a person. */
+  /** The result as text. */
   readonly report: string
 }
 

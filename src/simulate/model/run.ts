@@ -11,17 +11,17 @@ import { messageOf, placedMessageOf } from '../../runtime/model/errors.ts'
 import type { Linked } from '../../runtime/model/model.ts'
 import { encoded } from '../../runtime/model/network/network.ts'
 import { largest, protocolOf } from '../../runtime/model/network/transport.ts'
-import type { Deed, Fault } from '../fault.ts'
+import type { Action, Fault } from '../fault.ts'
 import { createSim, type Sim } from '../sim.ts'
 import { Links } from './links.ts'
-import { Referee } from './property-checker.ts'
+import { PropertyChecker } from './property-checker.ts'
 import type { FaultSource, Wait } from './source.ts'
 import { ticking } from './ticks.ts'
 
-export interface Setting {
+export interface RunOptions {
   readonly model: Linked
   readonly app: App | undefined
-  /** For ranged timers and for the app. */
+  /** Seeds ranged timers and the app. */
   readonly seed: number
   readonly duration: number
   /** Whether the world's `operator` gives its signals. */
@@ -30,39 +30,39 @@ export interface Setting {
 }
 
 /** A run ends early after so many events in one simulated second: its messages multiply, or take no time. */
-const busiest = 100_000
+const maxEventsPerSecond = 100_000
 
-/** All nodes of a model with their apps, once through simulated time. The same setting and faults give the same run. */
+/** All nodes of a model with their apps, once through simulated time. The same options and faults give the same run. */
 export class Run {
-  /** Those that had an effect, in their order. */
+  /** The faults that were injected, in order. */
   readonly faults: Fault[]
-  readonly referee: Referee
+  readonly checker: PropertyChecker
   readonly sim: Sim
   steps = 0
   longestTimer = 0
   flooded = false
-  readonly #setting: Setting
+  readonly #options: RunOptions
   readonly #source: FaultSource
   readonly #links: Links
   readonly #apps = new Map<NodeId, AppHost>()
-  readonly #told: ((deed: Deed) => void) | undefined
-  /** What is one step of the model is under way, and the states within it are not judged. */
+  readonly #announce: ((action: Action) => void) | undefined
+  /** Set during an event that is one step of the model. The states within it are not checked. */
   #within: 'start' | 'reboot' | undefined
-  /** The author's code has run, and may have settled promises. */
+  /** The app's code has run, and may have settled promises. */
   #awaits = false
   #resuming = false
   #second = { ends: 0, events: 0 }
   #coded: Named | undefined
 
-  constructor(setting: Setting, source: FaultSource) {
-    const { closed } = setting.model
+  constructor(options: RunOptions, source: FaultSource) {
+    const { closed } = options.model
     const { views, gone, running } = closed.world
-    const { record } = setting
-    this.#setting = setting
+    const { record } = options
+    this.#options = options
     this.#source = source
     this.faults = [...source.drifts]
     this.sim = createSim({
-      ...{ nodes: closed.nodes, seed: setting.seed, model: closed.name },
+      ...{ nodes: closed.nodes, seed: options.seed, model: closed.name },
       world: views ? { kind: 'views', signals: views } : { kind: 'carried', send: this.#send.bind(this) },
       rates: new Map(source.drifts.map(({ node, rate }) => [node, rate])),
       ...(gone && { gone: gone.name }),
@@ -70,18 +70,19 @@ export class Run {
       observe: (node, step, torn) => torn || this.#observe(node, step),
       onDown: node => this.#down(node),
     })
-    this.referee = new Referee(closed, this.sim)
-    this.#links = new Links(closed, this.sim, sending => {
-      const mishap = closed.begins && !this.referee.begun ? undefined : source.mishap(sending)
-      if (mishap && !this.#over) this.faults.push(mishap)
-      return mishap
+    this.checker = new PropertyChecker(closed, this.sim)
+    this.#links = new Links(closed, this.sim, transmission => {
+      const messageFault = closed.begins && !this.checker.begun ? undefined : source.messageFault(transmission)
+      if (messageFault && !this.#over) this.faults.push(messageFault)
+      return messageFault
     })
     const ids = closed.nodes.map(node => node.self)
-    this.#told = running?.tells && ticking(this.sim, ids, running.tells.name, signal => this.referee.hear(1, signal))
+    this.#announce =
+      running?.tells && ticking(this.sim, ids, running.tells.name, signal => this.checker.signal(1, signal))
   }
 
   async play(): Promise<this> {
-    const { model, duration, operator } = this.#setting
+    const { model, duration, operator } = this.#options
     const { nodes, world } = model.closed
     const ids = nodes.map(node => node.self)
     this.#within = 'start'
@@ -90,38 +91,39 @@ export class Run {
     for (const id of first) this.#hostApp(id)
     this.sim.startTogether(first)
     this.#within = undefined
-    this.#judge()
-    // The way to where a model `begins` is a calm one.
-    while (!this.referee.begun && !this.#over && this.sim.clock.now() < duration)
-      await this.#pass({ kind: 'wait', until: duration, steps: 1 })
-    for (const next of this.#source.deeds(this.sim)) {
+    this.#check()
+    // No fault is injected until the model `begins`.
+    while (!this.checker.begun && !this.#over && this.sim.clock.now() < duration)
+      await this.#advance({ kind: 'wait', until: duration, steps: 1 })
+    for (const next of this.#source.actions(this.sim)) {
       if (this.#over) break
-      if (next.kind === 'wait') await this.#pass(next)
-      else if (this.#possible(next)) this.#commit(next)
+      if (next.kind === 'wait') await this.#advance(next)
+      else if (this.#possible(next)) this.inject(next)
     }
-    await this.#pass({ kind: 'wait', until: duration })
+    await this.#advance({ kind: 'wait', until: duration })
     const whole = this.sim.reach.healed() && ids.every(id => this.sim.up(id) && !this.sim.paused(id))
     const budget = (name: string) =>
       world.operators.reduce((sum, one) => sum + (one.signal.name === name ? one.most : 0), 0)
-    const mayBeTold = operator && world.operators.some(({ signal }) => this.#given(signal.name) < budget(signal.name))
-    if (whole && !mayBeTold && this.sim.clock.idle()) this.referee.atRest()
+    const signalsLeft =
+      operator && world.operators.some(({ signal }) => this.#signalsSent(signal.name) < budget(signal.name))
+    if (whole && !signalsLeft && this.sim.clock.idle()) this.checker.checkQuiescent()
     for (const app of this.#apps.values()) app.end()
     this.sim.finish()
     return this
   }
 
   get #over(): boolean {
-    return this.flooded || this.referee.violation !== undefined
+    return this.flooded || this.checker.violation !== undefined
   }
 
-  #given(kind: string): number {
+  #signalsSent(kind: string): number {
     return this.faults.filter(
       one => one.kind === 'signal' && !one.scheduled && (one.signal as { kind: string }).kind === kind,
     ).length
   }
 
-  /** Always to the end of an instant, so that a deed is placed by its time alone. */
-  async #pass({ until, steps = Infinity }: Wait): Promise<void> {
+  /** Always runs to the end of an instant, so that its time alone places an action. */
+  async #advance({ until, steps = Infinity }: Wait): Promise<void> {
     const { clock } = this.sim
     const enough = this.steps + steps
     let end = Math.max(until, clock.now())
@@ -129,7 +131,7 @@ export class Run {
       interrupted = false
       clock.run(end, () => {
         this.#count()
-        this.#judge()
+        this.#check()
         if (this.steps >= enough) end = clock.now()
         interrupted = this.#awaits || this.#over || this.steps >= enough
         return interrupted
@@ -137,63 +139,63 @@ export class Run {
       if (!this.#awaits) continue
       this.#awaits = false
       await setImmediate()
-      this.#judge()
+      this.#check()
     }
   }
 
   #count(): void {
     const now = this.sim.clock.now()
     if (now >= this.#second.ends) this.#second = { ends: now + 1000, events: 0 }
-    if (++this.#second.events > busiest) this.flooded = true
+    if (++this.#second.events > maxEventsPerSecond) this.flooded = true
   }
 
-  #judge(): void {
+  #check(): void {
     const halted = this.sim.halted()
-    if (halted) this.referee.fail('breach', `${halted.why.message}, at node ${halted.node}`)
-    this.referee.judge()
+    if (halted) this.checker.fail('breach', `${halted.why.message}, at node ${halted.node}`)
+    this.checker.check()
   }
 
-  /** Shrinking leaves deeds behind that have lost their occasion. */
-  #possible(deed: Deed): boolean {
+  /** Shrinking may leave actions that are no longer enabled. */
+  #possible(action: Action): boolean {
     const { up, paused, reach } = this.sim
-    if (deed.kind === 'heal' || deed.kind === 'mend') return !reach.healed()
-    if (!('node' in deed)) return true
-    if (deed.kind === 'restart') return !up(deed.node)
-    return up(deed.node) && (deed.kind === 'crash' || paused(deed.node) === (deed.kind === 'resume'))
+    if (action.kind === 'heal' || action.kind === 'mend') return !reach.healed()
+    if (!('node' in action)) return true
+    if (action.kind === 'restart') return !up(action.node)
+    return up(action.node) && (action.kind === 'crash' || paused(action.node) === (action.kind === 'resume'))
   }
 
-  #commit(deed: Deed): void {
-    this.faults.push({ ...deed, at: this.sim.clock.now() })
-    this.#told?.(deed)
-    this.referee.changed()
-    if ('node' in deed) this.#disturbNode(deed)
-    else this.#disturbNetwork(deed)
-    this.#judge()
+  inject(action: Action): void {
+    this.faults.push({ ...action, at: this.sim.clock.now() })
+    this.#announce?.(action)
+    this.checker.invalidate()
+    if ('node' in action) this.#injectAtNode(action)
+    else this.#injectInNetwork(action)
+    this.#check()
   }
 
-  #disturbNetwork(deed: Exclude<Deed, { node: NodeId }>): void {
+  #injectInNetwork(action: Exclude<Action, { node: NodeId }>): void {
     const { reach } = this.sim
-    if ('from' in deed) reach[deed.kind](deed.from, deed.to)
-    else reach.split(deed.kind === 'split' ? deed.groups : [])
+    if ('from' in action) reach[action.kind](action.from, action.to)
+    else reach.split(action.kind === 'split' ? action.groups : [])
     this.#links.reconnected()
     this.sim.reconnected()
   }
 
-  #disturbNode(deed: Extract<Deed, { node: NodeId }>): void {
+  #injectAtNode(action: Extract<Action, { node: NodeId }>): void {
     const { sim } = this
-    const { node } = deed
-    const { machines, closed } = this.#setting.model
-    switch (deed.kind) {
+    const { node } = action
+    const { machines, closed } = this.#options.model
+    switch (action.kind) {
       case 'signal':
-        sim.hear(node, parseNamed(byName(machines.flatMap(one => one.hears)), JSON.stringify(deed.signal)))
+        sim.signal(node, parseNamed(byName(machines.flatMap(one => one.hears)), JSON.stringify(action.signal)))
         break
       case 'leave':
-        if (closed.world.running?.leaving) sim.hear(node, signalOf(closed.world.running.leaving, []))
+        if (closed.world.running?.leaving) sim.signal(node, signalOf(closed.world.running.leaving, []))
         if (sim.up(node)) sim.stop(node)
         break
       case 'crash':
       case 'crashWithin':
-        sim.crash(node, deed.kind === 'crash' ? 'now' : 'within its next step')
+        sim.crash(node, action.kind === 'crash' ? 'now' : 'within its next step')
         break
       case 'reboot':
         this.#within = 'reboot'
@@ -214,16 +216,16 @@ export class Run {
     }
   }
 
-  /** Before the node starts: the app is called after the first step, and hears what that emitted. */
+  /** To be called before the node starts. The app starts after the first step, and receives the signals of that step. */
   #hostApp(id: NodeId): void {
-    const { model, app, seed } = this.#setting
+    const { model, app, seed } = this.#options
     if (!app) return
     const { sim } = this
     const hosted = hostApp(model, model.closed.nodes[id - 1] as Node, {
       hear: signal => {
         const before = this.steps
-        sim.hear(id, signal)
-        this.#judge()
+        sim.signal(id, signal)
+        this.#check()
         // A crash within this step ends the caller, too.
         if (this.steps === before) throw new Error(`node ${id} has crashed`)
       },
@@ -232,15 +234,15 @@ export class Run {
       after: (ms, act) => this.#later(id, ms, act),
       random: random(seed)
         .fork(2000 + id)
-        .fork(sim.lives(id)),
+        .fork(sim.incarnations(id)),
       failed: thrown =>
-        this.#apps.get(id) === hosted && this.referee.fail('app', `${placedMessageOf(thrown)}, at node ${id}`),
+        this.#apps.get(id) === hosted && this.checker.fail('app', `${placedMessageOf(thrown)}, at node ${id}`),
     })
     this.#apps.set(id, hosted)
     hosted.node.after(0, () => hosted.start(app))
   }
 
-  /** Each call of the author's code is an event of its own, also when a pause has held several back. */
+  /** Each call of the app's code is a separate event, even if a pause has delayed several. */
   #later(id: NodeId, ms: number, act: () => void): () => void {
     return this.sim.after(id, ms, () => {
       if (this.#resuming) this.#later(id, 0, act)
@@ -252,38 +254,38 @@ export class Run {
   }
 
   #observe(node: NodeId, step: NodeStep): void {
-    const { views, gone } = this.#setting.model.closed.world
+    const { views, gone } = this.#options.model.closed.world
     this.steps++
     for (const { effect } of step.effects)
       if (effect.kind === 'arm') this.longestTimer = Math.max(this.longestTimer, effect.most)
-    this.referee.step(node, step)
+    this.checker.step(node, step)
     this.#apps.get(node)?.observe(step)
-    if (!views && !this.#within && !(gone && emits(step, gone.name))) this.#judge()
+    if (!views && !this.#within && !(gone && emits(step, gone.name))) this.#check()
   }
 
   #down(node: NodeId): void {
     this.#apps.get(node)?.end()
     this.#apps.delete(node)
     this.#links.down(node, this.#within === 'reboot')
-    this.referee.hear(node, rec({ kind: 'crash' }))
+    this.checker.signal(node, rec({ kind: 'crash' }))
     if (this.#within === 'reboot') this.#hostApp(node)
   }
 
   #send(from: NodeId, to: NodeId, message: Named): void {
-    const { stack } = this.#setting.model.closed.nodes[to - 1] as Node
+    const { stack } = this.#options.model.closed.nodes[to - 1] as Node
     if (takers(stack, { kind: 'message', from, message }).length === 0)
-      this.referee.fail('unhandled', `no machine of node ${to} handles ${message.kind} from node ${from}`)
+      this.checker.fail('unhandled', `no machine of node ${to} handles ${message.kind} from node ${from}`)
     if (from !== to && message !== this.#coded) {
       this.#coded = message
-      const why = garbled(this.#setting.model, message)
-      if (why !== undefined) this.referee.fail('codec', why)
+      const why = codecError(this.#options.model, message)
+      if (why !== undefined) this.checker.fail('codec', why)
     }
     if (this.#within === 'start' || this.sim.up(to)) this.#links.send(from, to, message)
   }
 }
 
-/** Why a message would not arrive as it was sent. */
-function garbled({ codec, machines, closed }: Linked, message: Named): string | undefined {
+/** Returns the reason why a message would not survive encoding and decoding, if any. */
+function codecError({ codec, machines, closed }: Linked, message: Named): string | undefined {
   const text = (one: Named) => textOf(shapeOf(messagesOf(machines), one), one).slice(0, 300)
   try {
     const arrived = codec.decode(encoded(codec, message, largest[protocolOf(closed.world)]))

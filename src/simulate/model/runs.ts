@@ -170,7 +170,7 @@ function scatter(sim: Sim, model: Played, r: Random, end: number): void {
       sim.clock.at(r.between(0, end), () => {
         const { at, input } = r.pick(choices)
         const node = model.nodes[r.pick(at)]?.self as NodeId
-        if (sim.up(node) && input.kind === 'signal') sim.hear(node, input.signal)
+        if (sim.up(node) && input.kind === 'signal') sim.signal(node, input.signal)
       })
   }
 }
@@ -251,7 +251,7 @@ class Disturbances {
     const node = this.#r.pick(up)
     const good = leaving !== undefined && this.#r.chance(0.5)
     const act = () => {
-      if (good) sim.hear(node, rec({ kind: leaving.name }) as Named)
+      if (good) sim.signal(node, rec({ kind: leaving.name }) as Named)
       sim.crash(node, 'now')
       this.#crashed(node)
     }

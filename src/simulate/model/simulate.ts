@@ -8,14 +8,14 @@ import { activate, type Linked, type Model } from '../../runtime/model/model.ts'
 import type { Fault } from '../fault.ts'
 import { shrink } from '../shrink.ts'
 import type { Violation } from './property-checker.ts'
-import { type Pace, RandomFaults } from './random-faults.ts'
+import { RandomFaults, type Timescale } from './random-faults.ts'
 import { reportOf, type Simulation, type Totals } from './report.ts'
-import { Run, type Setting } from './run.ts'
-import { type FaultSource, scripted } from './source.ts'
+import { Run, type RunOptions } from './run.ts'
+import { type FaultSource, scriptedFaults } from './source.ts'
 
 export interface SimulateOptions<Of extends Model = Model> {
   readonly app?: App<Of> | undefined
-  /** Of the first run; each further run has the next. By default a random one. */
+  /** The seed of the first run, which each further run increments. It is random by default. */
   readonly seed?: number | undefined
   /** By default 100. */
   readonly runs?: number | undefined
@@ -27,41 +27,41 @@ export interface SimulateOptions<Of extends Model = Model> {
   readonly maxSeconds?: number | undefined
   /** Resets what the apps of several nodes share. */
   readonly beforeRun?: (() => void) | undefined
-  /** One run with just these faults: the `found` of an earlier simulation. */
+  /** Performs one run with exactly these faults. It takes the `found` of an earlier simulation. */
   readonly replay?: { readonly seed: number; readonly faults: readonly Fault[] } | undefined
   /** The file that is replaced by the trace of the shrunk run, or of the last one if nothing was found. */
   readonly trace?: string | undefined
 }
 
-type Play = (seed: number, source: FaultSource, more?: Partial<Setting>) => Promise<Run>
+type Play = (seed: number, source: FaultSource, more?: Partial<RunOptions>) => Promise<Run>
 
-/** Runs all nodes of a model in simulated time, with the faults of its world, until something goes wrong; shrinks that. */
+/** Runs all nodes of a model in simulated time, with the faults of its world. It stops at the first violation and shrinks it. */
 export async function simulate<Of extends Model>(
   of: Of,
   options: SimulateOptions<NoInfer<Of>> = {},
 ): Promise<Simulation> {
   const model = activate(of)
-  const unjudged = whyNotChecked(model.closed)
-  if (unjudged.length > 0) throw new SetupError(`${model.name}: ${unjudged.join('; ')}`)
+  const unchecked = whyNotChecked(model.closed)
+  if (unchecked.length > 0) throw new SetupError(`${model.name}: ${unchecked.join('; ')}`)
   const { replay } = options
   const app = options.app as App | undefined
   const seed = wholeNumber('seed', replay?.seed ?? options.seed ?? randomInt(1_000_000), 0)
   const runs = replay ? 1 : wholeNumber('runs', options.runs ?? 100, 1)
   const deadline = performance.now() + 1000 * (options.maxSeconds ?? Infinity)
-  let pace: Pace = { duration: 20_000, timer: 1000, operator: options.operator ?? app === undefined }
+  let timescale: Timescale = { duration: 20_000, timer: 1000, operator: options.operator ?? app === undefined }
   const play: Play = (seed, source, more) => {
     options.beforeRun?.()
-    return new Run({ model, app, seed, ...pace, ...more }, source).play()
+    return new Run({ model, app, seed, ...timescale, ...more }, source).play()
   }
-  // Timers are computed, so only a run tells how long they are. Its seed is fixed: no run depends on those before it.
-  pace = paced(pace, await play(0, new RandomFaults(model.closed, pace, 0)), options.duration)
-  let all = nothingYet(model, seed)
+  // Timer lengths are computed, so a trial run measures them. Its seed is fixed, so that no run depends on earlier ones.
+  timescale = calibrated(timescale, await play(0, new RandomFaults(model.closed, timescale, 0)), options.duration)
+  let all = emptyTotals(model, seed)
   for (let now = seed; ; now++) {
-    const run = await play(now, replay ? scripted(replay.faults) : new RandomFaults(model.closed, pace, now))
+    const run = await play(now, replay ? scriptedFaults(replay.faults) : new RandomFaults(model.closed, timescale, now))
     all = added(all, run, now)
-    const { violation } = run.referee
+    const { violation } = run.checker
     if (!violation && all.runs < runs && performance.now() < deadline) continue
-    if (violation) all = { ...all, found: await examine(run, violation, now, play, !replay) }
+    if (violation) all = { ...all, found: await reproduce(run, violation, now, play, !replay) }
     if (options.trace !== undefined) await record(options.trace, now, (all.found ?? run).faults, play)
     return { ...all, report: reportOf(all) }
   }
@@ -75,38 +75,38 @@ function wholeNumber(name: string, value: number, least: number): number {
 /** One long timer beside a fast heartbeat must not make each run take minutes. */
 const usualSteps = 50_000
 
-function paced(usual: Pace, { longestTimer, steps }: Run, wanted: number | undefined): Pace {
+function calibrated(usual: Timescale, { longestTimer, steps }: Run, wanted: number | undefined): Timescale {
   const timer = longestTimer || usual.timer
   const affordable = Math.round((usual.duration * usualSteps) / steps)
   const duration = wholeNumber('duration', wanted ?? Math.max(usual.duration, Math.min(20 * timer, affordable)), 1)
   return { ...usual, duration, timer: Math.min(timer, Math.ceil(duration / 6)) }
 }
 
-function nothingYet({ name, closed }: Linked, seed: number): Totals {
+function emptyTotals({ name, closed }: Linked, seed: number): Totals {
   const unseen = closed.properties.filter(one => one.temporal === 'sometimes').map(one => one.name)
   if (closed.begins) unseen.push(closed.begins.name)
   return { model: name, seed, runs: 0, steps: 0, simulated: 0, injected: {}, unseen, pending: {}, flooded: 0 }
 }
 
-function added(all: Totals, { faults, steps, sim, referee, flooded }: Run, seed: number): Totals {
+function added(all: Totals, { faults, steps, sim, checker, flooded }: Run, seed: number): Totals {
   const injected = { ...all.injected }
   for (const { kind } of faults) injected[kind] = (injected[kind] ?? 0) + 1
-  const seen = [...referee.seen].map(one => one.name)
+  const seen = [...checker.seen].map(one => one.name)
   return {
     ...{ ...all, injected, runs: all.runs + 1, steps: all.steps + steps, flooded: all.flooded + Number(flooded) },
     simulated: all.simulated + Math.round(sim.clock.now()),
     unseen: all.unseen.filter(name => !seen.includes(name)),
-    pending: { ...Object.fromEntries([...referee.owed.keys()].map(one => [one.name, seed])), ...all.pending },
+    pending: { ...Object.fromEntries([...checker.pending.keys()].map(one => [one.name, seed])), ...all.pending },
   }
 }
 
-async function examine(run: Run, violation: Violation, seed: number, play: Play, shrinking: boolean) {
-  const replay = (faults: readonly Fault[]) => play(seed, scripted(faults))
+async function reproduce(run: Run, violation: Violation, seed: number, play: Play, shrinking: boolean) {
+  const replay = (faults: readonly Fault[]) => play(seed, scriptedFaults(faults))
   const again = await replay(run.faults)
-  const repeatable = again.steps === run.steps && again.referee.violation?.at === violation.at
-  const { faults, referee } =
-    repeatable && shrinking ? await shrink(run, replay, one => one.referee.violation?.property) : run
-  return { ...(referee.violation ?? violation), seed, faults, drawn: run.faults.length, repeatable }
+  const repeatable = again.steps === run.steps && again.checker.violation?.at === violation.at
+  const { faults, checker } =
+    repeatable && shrinking ? await shrink(run, replay, one => one.checker.violation?.property) : run
+  return { ...(checker.violation ?? violation), seed, faults, drawn: run.faults.length, repeatable }
 }
 
 async function record(file: string, seed: number, faults: readonly Fault[], play: Play): Promise<void> {
@@ -117,5 +117,5 @@ async function record(file: string, seed: number, faults: readonly Fault[], play
   } catch (error) {
     throw new SetupError(`${file}: the trace cannot be written: ${messageOf(error)}`, { cause: error })
   }
-  await play(seed, scripted(faults), { record: trace.record }).finally(trace.close)
+  await play(seed, scriptedFaults(faults), { record: trace.record }).finally(trace.close)
 }

@@ -1,39 +1,48 @@
-import { type Act, type Deed, type Drift, type Fault, linkOf, type Mishap, type Sending } from '../fault.ts'
+import {
+  type Action,
+  type Drift,
+  type Fault,
+  linkOf,
+  type MessageFault,
+  type TimedAction,
+  type Transmission,
+} from '../fault.ts'
 import type { Sim } from '../sim.ts'
 
-/** Time passes up to `until`, or up to the instant by which the nodes have taken so many more steps. */
+/** Advances time to `until`, or to the instant by which the nodes have taken `steps` more steps. */
 export interface Wait {
   readonly kind: 'wait'
   readonly until: number
   readonly steps?: number
 }
 
-/** Where the faults of one run come from. Without any, every message takes the same short time. */
+/** Supplies the faults of one run. Without faults, every message has the same short latency. */
 export interface FaultSource {
   readonly drifts: readonly Drift[]
-  readonly deeds: (sim: Sim) => Iterable<Deed | Wait>
-  readonly mishap: (sending: Sending) => Mishap | undefined
+  readonly actions: (sim: Sim) => Iterable<Action | Wait>
+  readonly messageFault: (transmission: Transmission) => MessageFault | undefined
 }
 
-/** These faults and no others. */
-export function scripted(faults: readonly Fault[]): FaultSource {
+/** Replays exactly these faults. */
+export function scriptedFaults(faults: readonly Fault[]): FaultSource {
   const drifts: Drift[] = []
-  const acts: Act[] = []
-  const mishaps = new Map<string, Mishap[]>()
+  const acts: TimedAction[] = []
+  const messageFaults = new Map<string, MessageFault[]>()
   for (const fault of faults) {
     if (fault.kind === 'drift') drifts.push(fault)
     else if (!('message' in fault)) acts.push(fault)
-    else if (!mishaps.get(linkOf(fault))?.push(fault)) mishaps.set(linkOf(fault), [fault])
+    else if (!messageFaults.get(linkOf(fault))?.push(fault)) messageFaults.set(linkOf(fault), [fault])
   }
   return {
     drifts,
-    deeds: () => acts.flatMap(act => [{ kind: 'wait', until: act.at } as const, act]),
-    mishap: sending => {
-      const waiting = mishaps.get(linkOf(sending))
+    actions: () => acts.flatMap(act => [{ kind: 'wait', until: act.at } as const, act]),
+    messageFault: transmission => {
+      const waiting = messageFaults.get(linkOf(transmission))
       const next = waiting?.[0]
-      if (!next || next.at > sending.at || (next.at === sending.at && next.nth > sending.nth)) return undefined
+      if (!next || next.at > transmission.at || (next.at === transmission.at && next.nth > transmission.nth))
+        return undefined
       waiting.shift()
-      return { ...next, ...sending }
+      return { ...next, ...transmission }
     },
   }
 }

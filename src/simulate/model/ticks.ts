@@ -1,20 +1,20 @@
 import type { Named, NodeId } from '../../core/machine.ts'
-import type { Deed } from '../fault.ts'
+import type { Action } from '../fault.ts'
 import type { Sim } from '../sim.ts'
 import { type Disturbance, tick, tickSignal } from './runs.ts'
 
-const words: Readonly<Record<Exclude<Deed['kind'], 'signal'>, Disturbance>> = {
+const words: Readonly<Record<Exclude<Action['kind'], 'signal'>, Disturbance>> = {
   ...{ crash: 'Dies', crashWithin: 'Dies', leave: 'Leaves', restart: 'Boots', reboot: 'Boots' },
   ...{ pause: 'Pauses', resume: 'Resumes', split: 'Splits', heal: 'Heals', cut: 'Cuts', mend: 'Heals' },
 }
 
-/** Says the signal that `clocks running … tells` names, from now on. Gives what is to be called before each deed. */
+/** Says the signal that `clocks running … tells` names, from now on. Gives what is to be called before each action. */
 export function ticking(
   sim: Sim,
   ids: readonly NodeId[],
   kind: string,
   hear: (signal: Named) => void,
-): (deed: Deed) => void {
+): (action: Action) => void {
   let since = 0
   let last: Disturbance = 'Heals'
   const tell = () => hear(tickSignal(kind, sim, ids, since, last))
@@ -24,10 +24,10 @@ export function ticking(
       again()
     })
   again()
-  return deed => {
-    if (deed.kind === 'signal') return
+  return action => {
+    if (action.kind === 'signal') return
     since = sim.clock.now()
-    last = words[deed.kind]
+    last = words[action.kind]
     tell()
   }
 }

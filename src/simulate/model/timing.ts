@@ -1,12 +1,12 @@
 import type { ClosedModel } from '../../explore/model/closed.ts'
 
-/** How long a message is under way, in milliseconds. `most` is infinite where the model allows any time. */
+/** The latency of messages in milliseconds. `most` is infinite if the model allows any delay. */
 export interface Latency {
   readonly usual: number
   readonly most: number
 }
 
-/** For models that count on messages being faster than timers, without saying how fast. */
+/** The maximum latency for models that assume messages to be faster than timers, but give no bound. */
 const brief = 5
 
 export function latencyOf({ world, delay }: ClosedModel): Latency {
@@ -15,7 +15,7 @@ export function latencyOf({ world, delay }: ClosedModel): Latency {
   return { usual: Math.min(Math.max(1, delay.least * tick), delay.most * tick), most: delay.most * tick }
 }
 
-/** By which share a clock may be off. A model without clocks holds for any, so it gets a generous one. */
+/** The maximum relative drift of a clock. A model without clocks must hold for any drift, so it gets a large one. */
 export function driftOf({ world }: ClosedModel): number {
   if (world.clocks) return world.clocks.drift / world.clocks.per
   return world.running ? 0 : 0.1

@@ -186,7 +186,7 @@ describe('every property', async () => {
     })
     for (const { self } of nodes) {
       sim.start(self)
-      sim.hear(self, rec({ kind: 'Toggle' }))
+      sim.signal(self, rec({ kind: 'Toggle' }))
       sim.run(10 * self)
     }
     const laws = await lawsOf(specs.program)

@@ -38,7 +38,7 @@ function ring(ids: readonly number[], fixedVotes?: string) {
   })
   const clock: Clock = { ...realClock, soon: act => void sim.clock.at(sim.clock.now(), act) }
   const quorum = createQuorum({
-    ...{ node, clock, fixedVotes, hear: signal => sim.hear(1, signal) },
+    ...{ node, clock, fixedVotes, hear: signal => sim.signal(1, signal) },
     tell: (_, line) => watched.push(JSON.parse(line)),
     status: which => quorumStatus(node, state(), which, String),
   })
