@@ -6,6 +6,7 @@
  */
 
 import type { NodeState } from '../../core/stack.ts'
+import type { Explicit } from '../live/explicit.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
 import { round, type SearchListener } from '../packed/rounds.ts'
 import type { SiteCounts } from '../results/coverage.ts'
@@ -15,6 +16,7 @@ import { type PropertyValue, propertyValueOf, viewOf } from '../state/property-e
 import type { Space } from '../world/space.ts'
 import { DecisionTree } from './decision-tree.ts'
 import type { Write } from './field.ts'
+import { graphOf } from './graph.ts'
 import { type Effect, Steps } from './steps.ts'
 import { PackedVectors } from './store.ts'
 import { Tracer } from './tracer.ts'
@@ -99,11 +101,14 @@ export class FieldEngine {
     return [{ what, size: this.states.size }, ...this.#space.parts.sizes().filter(one => one.what !== what)]
   }
 
+  graph(): Generator<number, Explicit> {
+    return graphOf(this, this.#space.model)
+  }
+
   begin(): void {
     this.#add(this.#first, -1)
   }
 
-  /** Stores the successors of a prefix of the states `from` to `to`. Returns the first state that it did not expand. */
   expand(from: number, to: number): number {
     this.#evict()
     const end = Math.min(to, from + round.least)

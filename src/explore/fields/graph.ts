@@ -1,9 +1,16 @@
 import type { Explicit } from '../live/explicit.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import type { FieldEngine } from './engine.ts'
+
+interface Searched {
+  readonly count: number
+  readonly generated: number
+  successors(index: number, visit: (input: number, target: number) => void): void
+  ended(index: number): boolean
+  tuple(index: number): Int32Array
+}
 
 /** Builds the same state graph as `explicit` from a finished search without violations, using its cached steps. */
-export function* graphOf(engine: FieldEngine, { fair }: ClosedModel): Generator<number, Explicit> {
+export function* graphOf(engine: Searched, { fair }: ClosedModel): Generator<number, Explicit> {
   const { count } = engine
   const edges = engine.generated - 1
   const firsts = new Int32Array(count + 1)

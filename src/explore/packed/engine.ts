@@ -28,7 +28,7 @@ import { Codec, type Message } from './codec.ts'
 import { hasKernel } from './features.ts'
 import { Heap, listAt, privateSlots, slot } from './heap.ts'
 import { inboxesIn, internInboxes } from './inboxes.ts'
-import { type Engine, linkKernel } from './kernels.ts'
+import { type Backend, linkKernel } from './kernels.ts'
 import { type Layout, Overflow } from './layout.ts'
 import type { Functions } from './link.ts'
 import { logWords, range, recordWords } from './macros.ts'
@@ -44,7 +44,7 @@ import { warmUpWalks } from './warm-up.ts'
 
 export interface EngineOptions {
   /** With `reference`, `Space` builds every successor, and no kernel is generated for expansion. */
-  readonly expand: Engine | 'reference'
+  readonly expand: Backend | 'reference'
   /** The number of states for which the table is sized initially. */
   readonly expected: number
   /** `Space` expands states until this many are stored, because a smaller model does not repay compiling a kernel. */
@@ -60,11 +60,12 @@ export interface EngineState {
   readonly messages: readonly (Message | null)[]
   readonly count: number
   readonly generated: number
-  readonly engine: Engine | 'reference'
+  readonly engine: Backend | 'reference'
   readonly closed: readonly number[]
   readonly log: Int32Array
 }
 
+/** Implements `LocalEngine` of `../search/engine.ts`, which documents the methods. */
 export class PackedEngine {
   readonly model: ClosedModel
   readonly #space: Space
@@ -81,7 +82,7 @@ export class PackedEngine {
   #sleepSets: SleepSets | undefined
   /** The table's kernels in reference mode, which the calling thread runs without the team. */
   #ownKernels: Functions = {}
-  #engine: Engine | 'reference' = 'reference'
+  #engine: Backend | 'reference' = 'reference'
   #roundSize: number = round.least
   readonly #buffers = new Buffers()
   /** The number of transitions so far, plus one for the initial state. */
@@ -110,7 +111,7 @@ export class PackedEngine {
     return this.#codec.layout
   }
   /** The engine that currently expands states. */
-  get engine(): Engine | 'reference' {
+  get engine(): Backend | 'reference' {
     return this.#engine
   }
   /** The size of the table, the log and the caches. */
@@ -145,7 +146,6 @@ export class PackedEngine {
     this.#layOut(saved.engine === 'reference' || expand === 'reference' ? 'reference' : expand)
   }
 
-  /** Stores the initial state, which `Space.begin` has left in `Space.next`. */
   begin(): void {
     this.#heap.words[slot.count] = 0
     this.#layOut('reference')
@@ -156,17 +156,16 @@ export class PackedEngine {
     this.#insert(1, [at + recordWords(this.#codec.layout)])
   }
 
-  /** Switches from the reference to a kernel once enough states are stored. */
-  warmUp(): void {
+  warmUp(): boolean {
     const { expand, warm } = this.#options
     if (this.#engine === 'reference' && this.count >= warm && expand !== 'reference' && hasKernel(this.model)) {
       const bounds = this.#properties.flatMap(one => (one.bound ? [one.judge] : []))
       warmUpWalks(this.#space, state => bounds.every(one => one.ruling(state) === true))
       this.#layOut(expand)
     }
+    return this.#engine !== 'reference'
   }
 
-  /** Stores the successors of a prefix of the states `from` to `to`. Returns the first state that it did not expand. */
   expand(from: number, to: number): number {
     this.warmUp()
     const end = Math.min(to, from + this.#roundSize)
@@ -174,22 +173,18 @@ export class PackedEngine {
     return end
   }
 
-  /** Checks the properties in the states `from` to `to`. */
   judge(from: number, to: number): void {
     this.#checker.judge(from, to)
   }
 
-  /** Evaluates property number `q` in a state. */
   ruling(q: number, index: number): PropertyValue {
     return this.#checker.ruling(q, index)
   }
 
-  /** Stops checking property number `q`. */
   close(q: number): void {
     this.#checker.close(q)
   }
 
-  /** Marks a state as not to be expanded. Returns false if it was already marked. */
   end(index: number): boolean {
     const at = this.#logAt(index) + this.#codec.layout.words
     const { words } = this.#heap
@@ -328,7 +323,7 @@ export class PackedEngine {
    * Chooses a layout for the values seen so far, recodes the log and compiles kernels for it. The step cache starts empty, and refills
    * from the cached outcomes in `Locals` at one lookup per step.
    */
-  #layOut(engine: Engine | 'reference'): void {
+  #layOut(engine: Backend | 'reference'): void {
     const [heap, old, count] = [this.#heap, this.#codec, this.count]
     const target = engine === 'reference' ? 'javascript' : engine
     const bits = engine !== 'reference'

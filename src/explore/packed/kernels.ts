@@ -5,7 +5,7 @@ import { type WasmBacking, webAssembly } from './backing.ts'
 import type { Backing } from './heap.ts'
 import { type Compiled, type Functions, type Imports, link } from './link.ts'
 
-export type Engine = 'javascript' | 'webassembly'
+export type Backend = 'javascript' | 'webassembly'
 
 let hasSimd: boolean | undefined
 
@@ -16,11 +16,11 @@ function hasWebAssembly(): boolean {
 }
 
 /** Compiles a kernel and binds it to a memory. It falls back to JavaScript unless the memory is WebAssembly's. */
-export function linkKernel(text: string, engine: Engine, backing: Backing | WasmBacking, imports: Imports): Functions {
+export function linkKernel(text: string, engine: Backend, backing: Backing | WasmBacking, imports: Imports): Functions {
   return link(compileKernel(text, engine, backing), backing, imports)
 }
 
-export function compileKernel(text: string, engine: Engine, backing: Backing | WasmBacking): Compiled {
+export function compileKernel(text: string, engine: Backend, backing: Backing | WasmBacking): Compiled {
   const kernel = parseKernel(text)
   const imports = kernel.imports.map(one => one.name)
   if (engine === 'javascript' || !('memory' in backing) || !webAssembly || !hasWebAssembly())

@@ -2,7 +2,7 @@ import type { Parts } from '../state/parts.ts'
 import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { Codec } from './codec.ts'
 import type { Heap } from './heap.ts'
-import { type Engine, linkKernel } from './kernels.ts'
+import { type Backend, linkKernel } from './kernels.ts'
 import { Overflow } from './layout.ts'
 import type { Functions } from './link.ts'
 import { findText } from './macros.ts'
@@ -20,7 +20,7 @@ export class PropertyChecker {
   readonly #parts: Parts
   readonly #heap: Heap
   readonly #onMismatch: OnMismatch
-  #current: { codec: Codec; engine: Engine; cache: PropertyTables; kernel: Functions } | undefined
+  #current: { codec: Codec; engine: Backend; cache: PropertyTables; kernel: Functions } | undefined
 
   constructor(properties: readonly CheckedProperty[], parts: Parts, heap: Heap, onMismatch: OnMismatch) {
     this.#properties = properties
@@ -29,7 +29,7 @@ export class PropertyChecker {
     this.#onMismatch = onMismatch
   }
 
-  layOut(codec: Codec, engine: Engine): void {
+  layOut(codec: Codec, engine: Backend): void {
     const cache = new PropertyTables(this.#properties, this.#parts, codec, this.#heap, this.#onMismatch)
     for (const q of this.closed) cache.close(q)
     const text = [findText, propertyText(codec.layout, cache.tables)].join('\n')

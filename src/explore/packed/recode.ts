@@ -1,12 +1,12 @@
 import type { Parts } from '../state/parts.ts'
 import type { Codec, Message } from './codec.ts'
 import { type Heap, slot } from './heap.ts'
-import { type Engine, linkKernel } from './kernels.ts'
+import { type Backend, linkKernel } from './kernels.ts'
 import type { PackedField } from './layout.ts'
 import { logWords, range } from './macros.ts'
 
 /** Returns a function that converts the first `count` states of a heap's log from one layout to another. */
-export function recoder(heap: Heap, old: Codec, to: Codec, parts: Parts, engine: Engine): (count: number) => void {
+export function recoder(heap: Heap, old: Codec, to: Codec, parts: Parts, engine: Backend): (count: number) => void {
   const text = recodeText(old, to)
   const kernel = text === undefined ? undefined : linkKernel(text, engine, heap.backing, {})
   return count => {

@@ -1,5 +1,5 @@
 import type { Backing } from './heap.ts'
-import { type Engine, linkKernel } from './kernels.ts'
+import { type Backend, linkKernel } from './kernels.ts'
 import type { Functions } from './link.ts'
 
 /** The workers that run kernels on one shared memory. In a kernel, `who()` returns the worker's number. */
@@ -7,7 +7,7 @@ export interface Team {
   readonly size: number
   readonly backing: Backing
   /** Compiles a kernel text and loads it into every worker. */
-  readonly load: (text: string, engine: Engine) => void
+  readonly load: (text: string, engine: Backend) => void
   /**
    * Runs the named function on each worker with that worker's arguments, and returns all results. `work` is the number of states or
    * successors to process. If it is small, the calling thread may run every worker's call itself.

@@ -15,7 +15,7 @@ export interface StepReport {
 }
 
 /** The visited states by index, each with the state from which it was first reached (-1 for the initial state). */
-interface Visited {
+export interface Visited {
   readonly parent: (index: number) => number
   readonly tuple: (index: number) => Int32Array
   /** Whether a stored state represents another under a reduction. By default it represents only itself. */

@@ -1,18 +1,14 @@
 /*
- * The breadth-first search. It stores and expands states through an engine (`PackedEngine`, `FieldEngine`, or `TupleEngine` for
- * reductions) and checks safety level by level, then refinement and liveness. `spread` distributes it over MPI ranks. `depth` and
- * `simulate` are the depth-first search and the random walks.
+ * The breadth-first search. It stores and expands states through an `Engine`, and checks safety level by level, then
+ * refinement and liveness. `spread` distributes it over MPI ranks. `depth` and `simulate` are
+ * the depth-first search and the random walks.
  */
 
-import { FieldEngine } from '../fields/engine.ts'
-import { graphOf } from '../fields/graph.ts'
-import { suitsFields } from '../fields/suits.ts'
 import { isLive, liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { type EngineOptions, type EngineState, PackedEngine } from '../packed/engine.ts'
+import type { EngineState } from '../packed/engine.ts'
 import { HeapFull } from '../packed/heap.ts'
 import type { SearchListener } from '../packed/rounds.ts'
-import { type Reduction, TupleEngine } from '../reduce/engine.ts'
 import { refined } from '../refine/refinement.ts'
 import {
   type Checkpoint,
@@ -39,21 +35,22 @@ import {
 } from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
-import type { SpreadEngine } from '../spread/engine.ts'
 import type { Outcome } from '../state/locals.ts'
 import { Space } from '../world/space.ts'
 import { checkedProperties, type Role } from './checked-properties.ts'
+import {
+  type Engine,
+  type EngineChoice,
+  type EngineContext,
+  fallbackEngine,
+  type LocalEngine,
+  selectEngine,
+} from './engine.ts'
 
 /** The options of a breadth-first search. Only `reduce` changes its results. */
-export interface SearchOptions extends EngineOptions {
+export interface SearchOptions extends EngineChoice {
   /** A checkpoint from which the search resumes. */
   readonly resume?: SavedSearch
-  /** The reductions to apply. They preserve the verdict and the violated properties; counts refer to the stored states. */
-  readonly reduce?: Reduction
-  /** Uses `FieldEngine` if the model suits it. Such a search has no checkpoints. */
-  readonly byField?: boolean
-  /** The number of decision-tree branches that `FieldEngine` may cache in a small search. */
-  readonly branches?: number
 }
 export const defaultSearchOptions: SearchOptions = { expand: 'webassembly', expected: 0, warm: 100, byField: true }
 
@@ -94,9 +91,9 @@ interface Found {
   readonly last?: LastAction
 }
 
-/** A breadth-first search, level by level. `SpreadSearch` overrides `begin` and `advance`. */
+/** A breadth-first search, level by level. `SpreadSearch` overrides `engine`, `begin` and `advance`. */
 export class Search {
-  protected engine: PackedEngine | TupleEngine | FieldEngine | SpreadEngine
+  #engine: LocalEngine | undefined
   protected depth = 1
   protected bounded = 0
   readonly #options: SearchOptions
@@ -135,11 +132,20 @@ export class Search {
         this.#note({ property, text, index, last: { failed: property } }),
       judged: (q: number, index: number) => this.#judged(q, index),
     }
-    // Only the reference engine expands a root.
-    const warm = Math.max(options.warm, space.parts.mayHaveRoot ? 2 : 0)
-    this.engine = options.reduce
-      ? new TupleEngine(space, this.checked, options.reduce, this.listener)
-      : new PackedEngine(space, this.checked, { ...options, warm }, this.listener)
+  }
+
+  /** The engine is selected by `begin`, or on first use if a checkpoint or a limit comes before the initial state. */
+  get #local(): LocalEngine {
+    this.#engine ??= selectEngine(this.#context, { ...this.#options, byField: false })
+    return this.#engine
+  }
+
+  protected get engine(): Engine {
+    return this.#local
+  }
+
+  get #context(): EngineContext {
+    return { space: this.space, checked: this.checked, listener: this.listener }
   }
 
   /** An estimate of the memory in use. */
@@ -151,15 +157,18 @@ export class Search {
     const outcome = yield* this.#live(yield* this.#refined(yield* this.#safe()))
     const { engine, space, depth } = this
     return withoutRoot(space, {
-      ...{ model: space.model.name, distinct: engine.count, generated: engine.generated, depth },
+      model: space.model.name,
+      distinct: engine.count,
+      generated: engine.generated,
+      depth,
       ...outcome,
       bytes: this.bytes,
-      ...(this.#options.reduce && engine instanceof TupleEngine && { reduced: engine.reduced }),
+      ...(this.#options.reduce && engine.reduced !== undefined && { reduced: engine.reduced }),
       oneSided: this.#coverage.oneSided(),
       coverage: this.#coverage.counts,
       neverTaken: neverTaken(space.parts),
       bounded: this.bounded,
-      reducerRuns: space.parts.locals.reduce((sum, one) => sum + one.outcomes.length, this.#byField?.reducerRuns ?? 0),
+      reducerRuns: space.parts.locals.reduce((sum, one) => sum + one.outcomes.length, engine.reducerRuns ?? 0),
     })
   }
 
@@ -187,7 +196,7 @@ export class Search {
     const over = safe.verdict === 'violated' || safe.verdict === 'incomplete'
     if (over || !this.space.model.properties.some(isLive)) return safe
     this.space.parts.pulse = () => {}
-    const search = liveness(this.space, safe, this.#byField && graphOf(this.#byField, this.space.model))
+    const search = liveness(this.space, safe, this.engine.graph?.())
     for (;;) {
       const { done, value } = search.next()
       if (!done) {
@@ -201,9 +210,9 @@ export class Search {
   /** Stores the initial state, or the states of a checkpoint. Returns false after a runtime error before the initial state. */
   protected *begin(): Generator<Progress, boolean> {
     const { resume } = this.#options
-    const engine = this.engine as PackedEngine | TupleEngine
     if (resume) {
-      if (!(engine instanceof PackedEngine)) throw new TypeError('a reduced search does not support checkpoints')
+      const { engine } = this
+      if (!engine.restore) throw new TypeError('a reduced search does not support checkpoints')
       this.restore(resume.checkpoint)
       engine.restore({ ...resume.checkpoint.engine, log: resume.log })
       yield this.progress(this.parent)
@@ -213,21 +222,10 @@ export class Search {
     if (this.space.hasRoot) this.depth = 0
     if (breach !== undefined) this.#note({ property: 'breach', text: breach, index: 0 })
     for (const failure of this.space.parts.monitors.take()) this.#note({ ...failure, index: 0 })
-    const byField = breach === undefined && this.#suitsFields
-    const first = byField ? new FieldEngine(this.space, this.checked, this.listener, this.#options.branches) : engine
-    this.engine = first
-    first.begin()
-    if (breach === undefined && !this.space.hasRoot) first.judge(0, 1)
+    if (breach === undefined) this.#engine = selectEngine(this.#context, this.#options)
+    this.#local.begin()
+    if (breach === undefined && !this.space.hasRoot) this.#local.judge(0, 1)
     return breach === undefined
-  }
-
-  get #suitsFields(): boolean {
-    const { byField, reduce, expand } = this.#options
-    return byField === true && !reduce && expand !== 'reference' && suitsFields(this.space.model)
-  }
-
-  get #byField(): FieldEngine | undefined {
-    return this.engine instanceof FieldEngine ? this.engine : undefined
   }
 
   *#levels(): Generator<Progress, Conclusion> {
@@ -248,9 +246,9 @@ export class Search {
     yield this.progress(this.parent)
   }
 
-  /** Expands a batch of states. If the kernels' memory is full, a `TupleEngine` takes over and repeats the batch. */
+  /** Expands a batch of states. If the kernels' memory is full, another engine takes over and repeats the batch. */
   protected expand(): void {
-    const [engine, bounded] = [this.engine as PackedEngine | TupleEngine | FieldEngine, this.bounded]
+    const [engine, bounded] = [this.#local, this.bounded]
     const { count, generated } = engine
     try {
       this.parent = engine.expand(this.parent, this.to)
@@ -261,10 +259,9 @@ export class Search {
         engine.judge(count, engine.count)
         engine.generated = generated
       }
-      if (!(error instanceof HeapFull) || !(engine instanceof PackedEngine)) throw error
-      const wider = new TupleEngine(this.space, this.checked, { classes: [] }, this.listener)
-      wider.adopt(engine, count, generated)
-      this.engine = wider
+      const wider = error instanceof HeapFull && fallbackEngine(this.#context, engine, count, generated)
+      if (!wider) throw error
+      this.#engine = wider
       this.bounded = bounded
       this.expand()
     }
@@ -279,19 +276,22 @@ export class Search {
     const frontier = count - parent
     const { depth, engine } = this
     const bytes = () => this.bytes
+    const save = engine.save?.bind(engine)
     return {
-      ...{ depth, distinct: count, generated, frontier },
+      depth,
+      distinct: count,
+      generated,
+      frontier,
       growing: () => this.#growing(),
       // This is a getter because it is rarely read and slow to compute.
       get bytes() {
         return bytes()
       },
-      ...(engine instanceof PackedEngine && { save: () => this.snapshot(engine) }),
+      ...(save && { save: () => this.snapshot(save()) }),
     }
   }
 
-  protected snapshot(packed: PackedEngine): SavedSearch {
-    const { log, ...engine } = packed.save()
+  protected snapshot({ log, ...engine }: EngineState): SavedSearch {
     return { checkpoint: this.checkpoint(engine), log }
   }
 
@@ -301,13 +301,25 @@ export class Search {
     const [from, to] = over ? [this.to, engine.count] : [this.#from, this.to]
     const depth = over && to > from ? this.depth + 1 : this.depth
     const search: SearchState = {
-      ...{ depth, bounded: this.bounded, from, parent: this.parent, to },
-      ...{ unseen: [...this.#unseen], closed: engine.closed, found: [...this.found.values()] },
+      depth,
+      bounded: this.bounded,
+      from,
+      parent: this.parent,
+      to,
+      unseen: [...this.#unseen],
+      closed: engine.closed,
+      found: [...this.found.values()],
     }
     const { model } = this.space
     return {
-      ...{ muster: 'checkpoint', version: 1, model: model.name, hash: hashOf(model) },
-      ...{ parts: saveParts(this.space), coverage: saveCoverage(this.#coverage), engine, search },
+      muster: 'checkpoint',
+      version: 1,
+      model: model.name,
+      hash: hashOf(model),
+      parts: saveParts(this.space),
+      coverage: saveCoverage(this.#coverage),
+      engine,
+      search,
     }
   }
 
@@ -359,14 +371,15 @@ export class Search {
   }
 
   #growing(): Growth[] {
-    return growing(this.space.parts, this.#byField?.states)
+    return growing(this.space.parts, this.engine.states)
   }
 
   #findings(): Finding[] {
-    if (this.#byField) {
+    const own = this.engine.takeCoverage?.()
+    if (own) {
       // From here on the space only repeats steps that are already counted, so it keeps reporting to the old, discarded coverage.
       const all = new Coverage(this.space.model)
-      for (const counts of [this.#coverage.counts, this.#byField.takeCoverage()]) all.adopt(counts)
+      for (const counts of [this.#coverage.counts, own]) all.adopt(counts)
       this.#coverage = all
     }
     this.space.parts.pulse = () => {}
@@ -378,7 +391,7 @@ export class Search {
 
   #incomplete(limit: string): Conclusion {
     const findings = this.#findings()
-    const grew = (this.#byField ?? this.space.parts).sizes().slice(0, 3)
+    const grew = (this.engine.sizes?.() ?? this.space.parts.sizes()).slice(0, 3)
     const checked = [...this.#unseen].map(q => this.checked[q] as Role)
     const unseen = checked.filter(one => one.role === 'sometimes').map(one => one.judge.property.name)
     const verdict = findings.length > 0 ? 'violated' : 'incomplete'

@@ -1,10 +1,11 @@
 import type { ClosedModel } from '../model/closed.ts'
-import { PackedEngine } from '../packed/engine.ts'
+import type { EngineState } from '../packed/engine.ts'
 import { HeapFull } from '../packed/heap.ts'
 import { LimitReached, type Limits, type Progress, type Report, type SavedSearch } from '../results/report.ts'
 import { SpreadEngine, type SpreadEngineOptions } from '../spread/engine.ts'
 import { type Collective, gatherItems, gatherNamed, RankLost, sum } from '../spread/ranks.ts'
 import { type CheckpointHead, type Part, pagedLog } from '../spread/saved.ts'
+import type { Engine } from './engine.ts'
 import { Search } from './search.ts'
 
 export interface SpreadOptions extends SpreadEngineOptions {
@@ -37,12 +38,18 @@ export class SpreadSearch extends Search {
   lost = false
   readonly #options: SpreadOptions
   readonly #sentBefore: number
+  /** Absent until the states are distributed. */
+  #distributed: SpreadEngine | undefined
 
   constructor(model: ClosedModel, limits: Limits, wanted: readonly string[], options: SpreadOptions) {
     const { expand, warm, resume } = options
     super(model, limits, wanted, { expand, warm, expected: 0, ...(resume && 'log' in resume && { resume }) })
     this.#options = options
     this.#sentBefore = options.ranks.sent()
+  }
+
+  protected override get engine(): Engine {
+    return this.#distributed ?? super.engine
   }
 
   override *run(): Generator<Progress, Report> {
@@ -68,8 +75,9 @@ export class SpreadSearch extends Search {
   protected override *advance(): Generator<Progress, void> {
     const limit = yield* this.#waiting(this.#agree(this.limit(), this.#options.keeper?.due() === true))
     if (limit !== undefined) throw new LimitReached(limit)
-    if (this.engine instanceof PackedEngine) yield* this.#waiting(this.#takeOver(this.engine))
-    if (this.engine instanceof SpreadEngine) yield* this.#waiting(this.#batch(this.engine))
+    const { engine } = this
+    if (engine.save && engine.warmUp?.()) yield* this.#waiting(this.#takeOver(engine.save()))
+    if (this.#distributed) yield* this.#waiting(this.#batch(this.#distributed))
     else this.expand()
     yield this.progress(this.parent)
   }
@@ -86,10 +94,8 @@ export class SpreadSearch extends Search {
     for (const { index } of this.found.values()) yield* engine.trace(index)
   }
 
-  *#takeOver(packed: PackedEngine): Collective<void> {
-    packed.warmUp()
-    if (packed.engine === 'reference') return
-    const { log, ...saved } = packed.save()
+  /** Distributes the states that every rank has found by itself. */
+  *#takeOver({ log, ...saved }: EngineState): Collective<void> {
     const { pages, part } = pagedLog(log, saved.layout, this.parent)
     yield* this.#spread(saved, pages, this.#options.ranks.rank === 0 ? [part] : [])
   }
@@ -100,7 +106,7 @@ export class SpreadSearch extends Search {
     parts: readonly Part[],
   ): Collective<void> {
     const engine = new SpreadEngine(this.space, this.checked, this.#options, this.listener, saved, pages)
-    this.engine = engine
+    this.#distributed = engine
     yield* engine.adopt(parts)
     yield* this.#trace(engine)
   }
@@ -117,9 +123,9 @@ export class SpreadSearch extends Search {
     this.usage = { bytes: sum(all.bytes), fullest: Math.max(this.usage.fullest, ...all.bytes), sent: sum(all.sent) }
     if (sum(all.limited) > 0) return (yield* gatherItems(ranks, limit === undefined ? [] : [limit]))[0]
     if (!keeper || sum(all.keep) === 0) return undefined
-    if (this.engine instanceof PackedEngine) yield* keeper.keep(this.snapshot(this.engine))
-    if (this.engine instanceof SpreadEngine) {
-      const { engine, pages, part } = this.engine.save()
+    if (this.engine.save) yield* keeper.keep(this.snapshot(this.engine.save()))
+    if (this.#distributed) {
+      const { engine, pages, part } = this.#distributed.savePart()
       yield* keeper.keep({ checkpoint: this.checkpoint(engine), pages, part })
     }
     return undefined
@@ -139,7 +145,7 @@ export class SpreadSearch extends Search {
       if (!(error instanceof RankLost)) throw error
       this.lost = true
       for (const [property, { index }] of this.found)
-        if (this.engine instanceof SpreadEngine && !this.engine.isTraced(index)) this.found.delete(property)
+        if (this.#distributed?.isTraced(index) === false) this.found.delete(property)
       throw new LimitReached(error.message)
     }
   }

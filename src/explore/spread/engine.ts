@@ -12,7 +12,7 @@ import { Codec } from '../packed/codec.ts'
 import type { EngineState } from '../packed/engine.ts'
 import { Heap, slot } from '../packed/heap.ts'
 import { inboxesIn, internInboxes } from '../packed/inboxes.ts'
-import type { Engine } from '../packed/kernels.ts'
+import type { Backend } from '../packed/kernels.ts'
 import { Overflow } from '../packed/layout.ts'
 import { logWords, maxNotes, noteWords } from '../packed/macros.ts'
 import { PropertyChecker } from '../packed/property-checker.ts'
@@ -32,7 +32,7 @@ export interface SpreadEngineOptions {
   readonly ranks: Ranks
   /** The number of shards per rank, which is the same on all ranks. */
   readonly shards: number
-  readonly expand: Engine
+  readonly expand: Backend
   /** The number of states for which the tables of all ranks together are sized initially. */
   readonly expected: number
 }
@@ -108,7 +108,7 @@ export class SpreadEngine {
     if (JSON.stringify(best) !== JSON.stringify(this.#expander.codec.layout)) yield* this.#layOut()
   }
 
-  save(): { readonly engine: Omit<EngineState, 'log'>; readonly pages: readonly Page[]; readonly part: Part } {
+  savePart(): { readonly engine: Omit<EngineState, 'log'>; readonly pages: readonly Page[]; readonly part: Part } {
     const { layout, messages } = this.#expander.codec
     const { pages } = this.#visited
     const engine = {

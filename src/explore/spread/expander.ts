@@ -1,7 +1,7 @@
 import { Buffers } from '../packed/buffers.ts'
 import type { Codec } from '../packed/codec.ts'
 import { type Heap, privateSlots, slot } from '../packed/heap.ts'
-import { type Engine, linkKernel } from '../packed/kernels.ts'
+import { type Backend, linkKernel } from '../packed/kernels.ts'
 import type { Functions } from '../packed/link.ts'
 import { logWords, range, recordWords } from '../packed/macros.ts'
 import { Rounds, type SearchListener } from '../packed/rounds.ts'
@@ -23,7 +23,7 @@ export class Expander {
   readonly #owners: number
   readonly #kernel: Functions
 
-  constructor(space: Space, codec: Codec, heap: Heap, engine: Engine, owners: number, listener: SearchListener) {
+  constructor(space: Space, codec: Codec, heap: Heap, engine: Backend, owners: number, listener: SearchListener) {
     this.codec = codec
     this.#heap = heap
     this.#owners = owners

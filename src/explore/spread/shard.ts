@@ -1,7 +1,7 @@
 import { backingFor } from '../packed/backing.ts'
 import type { Codec } from '../packed/codec.ts'
 import { Heap, slot } from '../packed/heap.ts'
-import { type Engine, linkKernel } from '../packed/kernels.ts'
+import { type Backend, linkKernel } from '../packed/kernels.ts'
 import type { Layout } from '../packed/layout.ts'
 import type { Functions } from '../packed/link.ts'
 import { logWords } from '../packed/macros.ts'
@@ -19,7 +19,7 @@ import { scratch } from './scratch.ts'
  */
 export class Shard {
   readonly #heap: Heap
-  readonly #engine: Engine
+  readonly #engine: Backend
   #table: Table | undefined
   #kernel: Functions = {}
   /** The log index at which each page starts, followed by the end of the last page. */
@@ -27,7 +27,7 @@ export class Shard {
   /** During redistribution: the starts of the received pages, the words written, and the pages that do not fit yet. */
   #incoming = { starts: [0], written: 0, waiting: [] as Int32Array[] }
 
-  constructor(engine: Engine, layout: Layout) {
+  constructor(engine: Backend, layout: Layout) {
     this.#engine = engine
     this.#heap = new Heap(backingFor(engine), 1 << 16)
     this.#heap.stride = logWords(layout)

@@ -1,5 +1,5 @@
 import type { Codec } from '../packed/codec.ts'
-import type { Engine } from '../packed/kernels.ts'
+import type { Backend } from '../packed/kernels.ts'
 import type { Layout } from '../packed/layout.ts'
 import { logWords, range } from '../packed/macros.ts'
 import type { Parts } from '../state/parts.ts'
@@ -32,7 +32,7 @@ export class Visited {
   readonly #shards: readonly Shard[]
   #layout: Layout
 
-  constructor(ranks: Ranks, shards: number, engine: Engine, layout: Layout, pages: readonly Page[]) {
+  constructor(ranks: Ranks, shards: number, engine: Backend, layout: Layout, pages: readonly Page[]) {
     this.#ranks = ranks
     this.#layout = layout
     this.#shards = range(shards).map(() => new Shard(engine, layout))

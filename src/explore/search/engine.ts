@@ -1,0 +1,92 @@
+/* The interface between the breadth-first search and its engines, and the choice among them. */
+
+import { FieldEngine } from '../fields/engine.ts'
+import { suitsFields } from '../fields/suits.ts'
+import type { Explicit } from '../live/explicit.ts'
+import { type EngineOptions, type EngineState, PackedEngine } from '../packed/engine.ts'
+import type { CheckedProperty } from '../packed/property-tables.ts'
+import type { SearchListener } from '../packed/rounds.ts'
+import { type Reduction, TupleEngine } from '../reduce/engine.ts'
+import type { SiteCounts } from '../results/coverage.ts'
+import type { LocalStates } from '../results/growth.ts'
+import type { Visited } from '../results/path.ts'
+import type { PropertyValue } from '../state/property-evaluator.ts'
+import type { Space } from '../world/space.ts'
+
+/** Stores the visited states, numbered in order of discovery. Properties are identified by their number `q`. */
+export interface Engine extends Visited {
+  readonly count: number
+  /** The number of transitions so far, plus one for the initial state. */
+  generated: number
+  readonly bytes: number
+  /** Evaluates a property in a state. */
+  ruling(q: number, index: number): PropertyValue
+  /** Stops checking a property. */
+  close(q: number): void
+  /** Marks a state as not to be expanded. Returns false if it was already marked. */
+  end(index: number): boolean
+  /** The number of states in which only an ample set was expanded. */
+  readonly reduced?: number
+
+  // An engine that supports checkpoints has these.
+  save?(): EngineState
+  restore?(saved: EngineState): void
+  /** Switches to a kernel once enough states are stored. Returns whether a kernel expands the states. */
+  warmUp?(): boolean
+
+  // An engine that computes local steps itself, instead of through `Space`, reports on them with these.
+  readonly reducerRuns?: number
+  readonly states?: LocalStates
+  sizes?(): { what: string; size: number }[]
+  takeCoverage?(): Record<string, SiteCounts>
+  graph?(): Generator<number, Explicit>
+}
+
+/** An engine that needs no other process to expand states. */
+export interface LocalEngine extends Engine {
+  /** Stores the initial state, which `Space.begin` has left in `Space.next`. */
+  begin(): void
+  /** Stores the successors of a prefix of the states `from` to `to`. Returns the first state that it did not expand. */
+  expand(from: number, to: number): number
+  /** Checks the properties in the states `from` to `to`, and reports mismatches to the listener. */
+  judge(from: number, to: number): void
+}
+
+export interface EngineChoice extends EngineOptions {
+  /** The reductions to apply. They preserve the verdict and the violated properties; counts refer to the stored states. */
+  readonly reduce?: Reduction
+  /** Uses `FieldEngine` if the model suits it. Such a search has no checkpoints. */
+  readonly byField?: boolean
+  /** The number of decision-tree branches that `FieldEngine` may cache in a small search. */
+  readonly branches?: number
+}
+
+export interface EngineContext {
+  readonly space: Space
+  readonly checked: readonly CheckedProperty[]
+  readonly listener: SearchListener
+}
+
+/** Creates the engine for a search. With `byField`, `Space.begin` must have succeeded. */
+export function selectEngine({ space, checked, listener }: EngineContext, options: EngineChoice): LocalEngine {
+  const { reduce, byField, expand, branches } = options
+  if (reduce) return new TupleEngine(space, checked, reduce, listener)
+  if (byField && expand !== 'reference' && suitsFields(space.model))
+    return new FieldEngine(space, checked, listener, branches)
+  // Kernels cannot expand a root, so `Space` must expand the first state.
+  const warm = Math.max(options.warm, space.parts.mayHaveRoot ? 2 : 0)
+  return new PackedEngine(space, checked, { ...options, warm }, listener)
+}
+
+/** Moves the first `count` states of an engine whose linear memory is full to one without that limit, if possible. */
+export function fallbackEngine(
+  { space, checked, listener }: EngineContext,
+  full: Engine,
+  count: number,
+  generated: number,
+): LocalEngine | undefined {
+  if (!(full instanceof PackedEngine)) return undefined
+  const engine = new TupleEngine(space, checked, { classes: [] }, listener)
+  engine.adopt(full, count, generated)
+  return engine
+}
