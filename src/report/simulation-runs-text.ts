@@ -1,8 +1,8 @@
-import type { Drills } from '../simulate/model/runs.ts'
+import type { SimulationRuns } from '../simulate/model/runs.ts'
 import { type Colours, count, plain } from './check-text.ts'
 
 /** The result of simulation runs as text. The seed determines a run, so the command that reproduces it names the seed. */
-export function simulationRunsText(one: Drills, ink: Colours = plain): string {
+export function simulationRunsText(one: SimulationRuns, ink: Colours = plain): string {
   const { model, found, runs, steps, played } = one
   const minutes = count(Math.round(played / 60_000))
   const counts = `${count(runs)} runs, ${minutes} min of simulated time, ${count(steps)} steps`

@@ -1,18 +1,20 @@
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import type { NodeId } from '../core/machine.ts'
 import { random } from '../core/random.ts'
+import type { TimedFault } from './fault.ts'
 
 /** One line of a fault script. The kinds are the commands of the script, and appear in the JSON of `muster cluster`. */
-export type ScriptedFault = { readonly at: number } & (
-  | { readonly kind: 'kill' | 'start' | 'pause' | 'resume'; readonly nodes: readonly NodeId[] }
-  /** Partitions the network, replacing the previous partition. The unlisted nodes form one more group. */
-  | { readonly kind: 'cut'; readonly groups: readonly (readonly NodeId[])[] }
-  /** Drops the packets from `from` to `to`. */
-  | { readonly kind: 'oneway'; readonly from: NodeId; readonly to: NodeId }
-  | { readonly kind: 'heal' }
-  /** The end of the run. */
-  | { readonly kind: 'stop' }
-)
+export type ScriptedFault = TimedFault &
+  (
+    | { readonly kind: 'kill' | 'start' | 'pause' | 'resume'; readonly nodes: readonly NodeId[] }
+    /** Partitions the network, replacing the previous partition. The unlisted nodes form one more group. */
+    | { readonly kind: 'cut'; readonly groups: readonly (readonly NodeId[])[] }
+    /** Drops the packets from `from` to `to`. */
+    | { readonly kind: 'oneway'; readonly from: NodeId; readonly to: NodeId }
+    | { readonly kind: 'heal' }
+    /** The end of the run. */
+    | { readonly kind: 'stop' }
+  )
 
 /** The limit on the length of a script. */
 const mostActs = 10_000

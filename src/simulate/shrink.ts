@@ -1,7 +1,4 @@
-interface Timed {
-  readonly at: number
-  readonly kind: string
-}
+import type { TimedFault } from './fault.ts'
 
 interface Played<Fault> {
   readonly faults: readonly Fault[]
@@ -17,7 +14,7 @@ const overhead = 100
  * Removes faults while the same property still fails (delta debugging): whole kinds first, then halves, quarters and so
  * on, until no single fault can be removed. The remaining faults are moved towards the start.
  */
-export async function shrink<Fault extends Timed, Run extends Played<Fault>>(
+export async function shrink<Fault extends TimedFault, Run extends Played<Fault>>(
   failed: Run & Played<Fault>,
   replay: (faults: readonly Fault[]) => Promise<Run>,
   violated: (run: Run) => string | undefined,
@@ -68,11 +65,11 @@ export async function shrink<Fault extends Timed, Run extends Played<Fault>>(
   return best
 }
 
-function advanced<Fault extends Timed>(faults: readonly Fault[], from: number, ms: number): Fault[] {
+function advanced<Fault extends TimedFault>(faults: readonly Fault[], from: number, ms: number): Fault[] {
   return faults.map((fault, i) => (i < from ? fault : { ...fault, at: fault.at - ms }))
 }
 
-function simpler(run: Played<Timed>, than: Played<Timed>): boolean {
-  const time = ({ faults }: Played<Timed>) => faults.reduce((sum, fault) => sum + fault.at, 0)
+function simpler(run: Played<TimedFault>, than: Played<TimedFault>): boolean {
+  const time = ({ faults }: Played<TimedFault>) => faults.reduce((sum, fault) => sum + fault.at, 0)
   return (run.faults.length - than.faults.length || Math.round(time(run) - time(than))) < 0
 }

@@ -18,7 +18,6 @@ import { seed, usually } from '../testing/random.ts'
 import { randomFaults } from './fault-script.ts'
 import { createSim, type Sim } from './sim.ts'
 import { simClock } from './sim-clock.ts'
-import { playFaults } from './sim-faults.ts'
 import { roughLinks } from './sim-net.ts'
 
 const { machineOf, corosync } = await shipped()
@@ -39,7 +38,15 @@ function faulty(ids: readonly NodeId[], seed: number, links = roughLinks): Ran {
   const record = (node: NodeId, line: string) => void traces.get(node)?.push(line)
   const sim = createSim({ nodes, seed, codec, world: { kind: 'links', links }, record })
   for (const id of ids) sim.start(id)
-  playFaults(sim, randomFaults(ids, { seed, duration: 30_000, quiet: 15_000, apart: 2200 }))
+  for (const fault of randomFaults(ids, { seed, duration: 30_000, quiet: 15_000, apart: 2200 })) {
+    sim.run(fault.at - sim.clock.now())
+    if (sim.halted()) break
+    if (fault.kind === 'cut') sim.reach.split(fault.groups)
+    else if (fault.kind === 'oneway') sim.reach.cut(fault.from, fault.to)
+    else if (fault.kind === 'heal') sim.reach.heal()
+    else if ('nodes' in fault)
+      for (const id of fault.nodes) sim[fault.kind === 'kill' ? 'crash' : fault.kind](id, 'now')
+  }
   const states = nodes.map(node => fieldsOf(node, sim.state(node.self), 'Evs'))
   const together = states.every(one => one.phase === 'Operational' && key(one.members) === key(setOf(ids)))
   return { sim, traces, together }

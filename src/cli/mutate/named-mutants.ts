@@ -7,7 +7,7 @@ import { simulating } from '../../explore/search/simulate.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant } from '../../lang/typed.ts'
-import { drilling } from '../../simulate/model/runs.ts'
+import { simulationRuns } from '../../simulate/model/runs.ts'
 import { provideWords } from '../../specs/externs/words.ts'
 import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 
@@ -41,7 +41,7 @@ export function violatedBy(
     }
     if ([...whyNotRun(closed), ...whyNotChecked(closed)].length > 0) return { model: name, properties: [] }
     let found: string | undefined
-    for (const one of drilling(closed, 1, mostDrills, () => false)) found = one.found?.property
+    for (const one of simulationRuns(closed, 1, mostDrills, () => false)) found = one.found?.property
     return { model: name, properties: found === undefined ? [] : [found] }
   })
 }

@@ -6,7 +6,7 @@ import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TMutant, TProgram } from '../../lang/typed.ts'
-import { drilling } from '../../simulate/model/runs.ts'
+import { simulationRuns } from '../../simulate/model/runs.ts'
 import { closure, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
 import { thorough } from '../../testing/random.ts'
 
@@ -45,7 +45,7 @@ describe('a token timeout that repeated tokens reset', () => {
   test.each(thorough ? ['RepeatsOnly', 'UnansweredOnly'] : [])('is not noticed by itself: %s', name => {
     let last: { runs: number; found?: object } | undefined
     const closed = closedOf('Deaths', mutated(sources, mutantOf(name)).program)
-    for (const one of drilling(closed, 1, 4, () => false)) last = one
+    for (const one of simulationRuns(closed, 1, 4, () => false)) last = one
     expect(last).toMatchObject({ runs: 4 })
     expect(last?.found).toBeUndefined()
   })

@@ -8,7 +8,7 @@ import type { TModel, TProgram } from '../../lang/typed.ts'
 import { drive } from '../../search/drive.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import type { Task } from '../../search/mpi/task.ts'
-import { type Drills, drilling } from '../../simulate/model/runs.ts'
+import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
 
 // Walks and drills in blocks of consecutive seeds, each at some rank. Put together they are those of a single process.
@@ -42,13 +42,13 @@ export const walksTask: Task<Simulated, Required<Walks>, TimedSimulation> = {
   },
 }
 
-export const drillsTask: Task<Simulated, { readonly seed: number; readonly runs: number }, Drills> = {
+export const drillsTask: Task<Simulated, { readonly seed: number; readonly runs: number }, SimulationRuns> = {
   name: 'drills',
   prepare: async simulated => {
     const closed = await closedOf(simulated)
     return ({ seed, runs }, ended) =>
       drive(
-        drilling(closed, seed, runs, () => ended() !== false),
+        simulationRuns(closed, seed, runs, () => ended() !== false),
         () => {},
       )
   },
@@ -79,9 +79,9 @@ export async function spreadWalks(
 export async function spreadDrills(
   leader: Leader,
   simulated: Simulated,
-  { seed, runs }: Pick<Drills, 'seed' | 'runs'>,
+  { seed, runs }: Pick<SimulationRuns, 'seed' | 'runs'>,
   ended: () => false | string,
-): Promise<Drills> {
+): Promise<SimulationRuns> {
   const jobs = blocks(runs, leader.size, most.drills, (from, to) => ({ seed: seed + from, runs: to - from }))
   const all = await leader.farm(drillsTask, simulated, jobs, { ended, isLast: one => 'found' in one })
   return all.reduce((a, b) => ({

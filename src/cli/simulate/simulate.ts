@@ -10,7 +10,7 @@ import { defaultMemoryLimit, drive, interruptible, stopCondition } from '../../s
 import { clearProgress, ink } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
-import { type Drills, drilling } from '../../simulate/model/runs.ts'
+import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
 import { noModel } from '../../specs/no-model.ts'
 import { printProblems } from '../../specs/problems.ts'
@@ -52,7 +52,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   const machineOf = await linkMachines(specs.program)
   const seed = options.seed ?? randomInt(1_000_000)
   const results: TimedSimulation[] = []
-  const drilled: Drills[] = []
+  const drilled: SimulationRuns[] = []
   for (const name of names) {
     const model = all.get(name)
     const closed = model && close(model, specs.program, machineOf)
@@ -98,8 +98,12 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   return results.some(one => one.simulation.limit !== undefined) ? 2 : 0
 }
 
-function drill(model: ClosedModel, { seed, runs }: Pick<Drills, 'seed' | 'runs'>, limits: Limits): Promise<Drills> {
-  const drills = drilling(model, seed, runs, () => limits.enough() !== false)
+function drill(
+  model: ClosedModel,
+  { seed, runs }: Pick<SimulationRuns, 'seed' | 'runs'>,
+  limits: Limits,
+): Promise<SimulationRuns> {
+  const drills = simulationRuns(model, seed, runs, () => limits.enough() !== false)
   return drive(drills, now => progress(model.name, now.runs, now.steps))
 }
 

@@ -9,7 +9,7 @@ import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
 import { checkText, count } from '../../report/check-text.ts'
 import { simulationRunsText } from '../../report/simulation-runs-text.ts'
 import { clearProgress, exploreModel, ink } from '../../search/explore-models.ts'
-import { type Drills, drilling } from '../../simulate/model/runs.ts'
+import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { runScenario } from '../../simulate/scenario.ts'
 import { linkMachines, type Source, specFolder } from '../../specs/load.ts'
 import { basesIn, largest } from '../check/selection.ts'
@@ -75,7 +75,7 @@ async function drilled(model: TModel, program: TProgram): Promise<Outcome> {
   const closed = close(model, program, await linkMachines(program))
   const refused = [...closed.refused, ...whyNotRun(closed), ...whyNotChecked(closed)]
   if (refused.length > 0) return outcome(false, `model ${model.name}`, ...refused)
-  const all = [...drilling(closed, 1, drills, () => false)].at(-1) as Drills
+  const all = [...simulationRuns(closed, 1, drills, () => false)].at(-1) as SimulationRuns
   const expected = model.expect.violated.map(one => one.property)
   const ok = all.found ? expected.includes(all.found.property) : expected.length === 0
   return outcome(

@@ -1,3 +1,5 @@
+import type { TimedFault } from '../fault.ts'
+
 /** The two daemons that a machine may have. */
 export type Unit = 'node' | 'booth'
 
@@ -34,9 +36,7 @@ export const triggers = {
 export type Trigger = keyof typeof triggers
 
 /** A fault or an operator's command. Each includes its own end, so that any subset of a schedule is a schedule. */
-export interface Fault {
-  readonly at: number
-  readonly kind: Kind
+export interface Fault extends TimedFault<Kind> {
   /** Names of machines. A one-way cut is from the first to the second. */
   readonly on: readonly string[]
   /** How long it lasts; a daemon or machine stays down for so long. Absent: until the operator repairs everything. */

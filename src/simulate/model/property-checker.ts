@@ -1,10 +1,10 @@
 import { Breach, type Named, type NodeId } from '../../core/machine.ts'
 import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
+import { rec, type Value } from '../../core/value.ts'
 import type { ClosedModel, ClosedProperty, Obligation, View } from '../../explore/model/closed.ts'
 import { propertyValueOf } from '../../explore/state/property-evaluator.ts'
 import type { Sim } from '../sim.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
-import { fieldOf, simView } from './run-properties.ts'
 
 export interface Violation {
   /** A property or assertion of the model, or `breach`, `unhandled`, `codec`, `app`. */
@@ -16,9 +16,17 @@ export interface Violation {
   readonly beyond?: string
 }
 
+/** A violation without source locations, and with the node at which it was found. */
+export interface BriefViolation {
+  readonly property: string
+  readonly why: string
+  readonly node: NodeId | undefined
+}
+
 /** Checks a simulation run against the properties and monitors of its model, and records the first violation. */
 export class PropertyChecker {
   violation: Violation | undefined
+  brief: BriefViolation | undefined
   /** The `sometimes` properties that came true, and `begins` if it did. */
   readonly seen = new Set<ClosedProperty>()
   /** The liveness properties with open obligations, which are indexed by their keys. */
@@ -35,24 +43,29 @@ export class PropertyChecker {
   /** Whether the run has reached the state in which the model `begins`. As in a search, checking starts there. */
   begun = false
   #beyond: ClosedProperty | undefined
+  /** The node that stepped or crashed since the last check, and the property that is being evaluated. */
+  #node: NodeId | undefined
+  #evaluating: ClosedProperty | undefined
 
   constructor(model: ClosedModel, sim: Sim) {
     this.#model = model
     this.#sim = sim
     const machines = model.monitors.map(one => one.machine)
     this.#monitors = watchers(machines, name => machines.find(one => one.name === name) as never)
-    this.#view = simView(model.nodes, () => sim, this.#monitors.field)
+    this.#view = simView(model.nodes, sim, this.#monitors.field)
     this.#read = model.nodes.map(node => fieldsRead(node, model.properties))
     this.invalidate()
   }
 
-  fail(property: string, why: string): void {
+  fail(property: string, why: string, brief?: Partial<BriefViolation>): void {
+    this.brief ??= { property, why, node: this.#node, ...brief }
     this.violation ??= { property, why, at: this.#sim.clock.now(), ...(this.#beyond && { beyond: this.#beyond.name }) }
   }
 
   step(node: NodeId, step: NodeStep): void {
     const before = this.#states.get(node)
     this.#states.set(node, step.state)
+    this.#node = node
     const now = step.state
     for (const { machine, name, readers } of this.#read[node - 1] ?? []) {
       if (
@@ -72,6 +85,11 @@ export class PropertyChecker {
     this.invalidate()
   }
 
+  crash(node: NodeId): void {
+    this.#node = node
+    this.signal(node, rec({ kind: 'crash' }))
+  }
+
   /** Marks all properties as stale, after an event other than a step. */
   invalidate(): void {
     for (const one of this.#model.properties) this.#stale.add(one)
@@ -82,12 +100,17 @@ export class PropertyChecker {
     this.#guarded(() => {
       const { begins, bounds } = this.#model
       if (!this.begun && begins?.evaluate(this.#view) === false) return
-      for (const one of this.#stale) this.#evaluate(one)
+      for (const one of this.#stale) {
+        this.#evaluating = one
+        this.#evaluate(one)
+      }
       if (this.#stale.size > 0) this.#stale.clear()
       this.#beyond ??= bounds.find(one => propertyValueOf(() => one.evaluate(this.#view)) === false)
       this.begun = true
       if (begins) this.seen.add(begins)
     })
+    this.#node = undefined
+    this.#evaluating = undefined
   }
 
   /** Fails the open obligations, because no event is left that could meet them. */
@@ -100,7 +123,7 @@ export class PropertyChecker {
   #evaluate(one: ClosedProperty): void {
     if (one.temporal === 'refines') return
     if (one.temporal === 'always') {
-      if (!one.evaluate(this.#view)) this.fail(one.name, located(one))
+      if (!one.evaluate(this.#view)) this.fail(one.name, located(one), { why: one.text })
     } else if (one.temporal !== 'sometimes') this.#trackLiveness(one)
     else if (!this.seen.has(one) && one.evaluate(this.#view)) this.seen.add(one)
   }
@@ -119,10 +142,11 @@ export class PropertyChecker {
       act()
     } catch (error) {
       if (!(error instanceof Breach)) throw error
-      this.fail('breach', error.message)
+      this.fail('breach', error.message, this.#evaluating && { property: this.#evaluating.name })
     }
     const broken = this.#monitors.broken()
-    if (broken) this.fail(broken.property, `${broken.site}, at node ${broken.node}`)
+    if (broken)
+      this.fail(broken.property, `${broken.site}, at node ${broken.node}`, { why: broken.monitor, node: broken.node })
   }
 }
 
@@ -152,4 +176,28 @@ function fieldsRead({ stack }: Node, properties: readonly ClosedProperty[]): Rea
 
 function located({ file, line, text }: ClosedProperty): string {
   return `${file}:${line}: ${text}`
+}
+
+function simView(nodes: readonly Node[], sim: Sim, monitorField: Watching['field']): View {
+  const ids = nodes.map(one => one.self)
+  const indices = new Map(nodes.map(one => [one.self, new Map(one.stack.machines.map((m, i) => [m.name, i]))]))
+  const contexts = new Map(nodes.map(one => [one.self, one.contexts]))
+  const at = (node: NodeId, machine: string) => indices.get(node)?.get(machine) ?? -1
+  const connected = (a: NodeId, b: NodeId) => sim.reach.reaches(a, b) && sim.reach.reaches(b, a)
+  return {
+    field: (node, machine, name) => fieldOf(sim.state(node), at(node, machine), name),
+    config: (node, machine) => rec(contexts.get(node)?.[at(node, machine)]?.config as Readonly<Record<string, Value>>),
+    up: node => sim.up(node),
+    paused: node => sim.paused(node),
+    get healed() {
+      return ids.every(a => ids.every(b => sim.reach.reaches(a, b)))
+    },
+    settled: true,
+    connected,
+    monitorField,
+  }
+}
+
+function fieldOf(state: NodeState, machine: number, name: string): unknown {
+  return (state[machine] as unknown as Readonly<Record<string, unknown>> | undefined)?.[name]
 }

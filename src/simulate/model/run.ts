@@ -4,7 +4,8 @@ import { textOf } from '../../core/json.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { random } from '../../core/random.ts'
 import { type Node, type NodeStep, takers } from '../../core/stack.ts'
-import { rec, same } from '../../core/value.ts'
+import { same } from '../../core/value.ts'
+import type { ClosedModel } from '../../explore/model/closed.ts'
 import { emits, signalOf } from '../../runtime/host/signals.ts'
 import { type App, type AppHost, hostApp } from '../../runtime/model/app.ts'
 import { messageOf, placedMessageOf } from '../../runtime/model/errors.ts'
@@ -13,26 +14,32 @@ import { encoded } from '../../runtime/model/network/network.ts'
 import { largest, protocolOf } from '../../runtime/model/network/transport.ts'
 import type { Action, Fault } from '../fault.ts'
 import { createSim, type Sim } from '../sim.ts'
+import type { Links as NetworkQuality } from '../sim-net.ts'
 import { Links } from './links.ts'
 import { PropertyChecker } from './property-checker.ts'
-import type { FaultSource, Wait } from './source.ts'
-import { ticking } from './ticks.ts'
+import { type FaultSource, scriptedFaults, type Wait } from './source.ts'
+import { startTicks } from './ticks.ts'
 
 export interface RunOptions {
-  readonly model: Linked
-  readonly app: App | undefined
-  /** Seeds ranged timers and the app. */
+  readonly model: ClosedModel
+  /** Seeds ranged timers, the app and `network`. */
   readonly seed: number
-  readonly duration: number
-  /** Whether the world's `operator` gives its signals. */
-  readonly operator: boolean
+  /** Replaces the links of the model with a network that draws its own latencies and duplicates. */
+  readonly network?: NetworkQuality
+  /** The model as users run it. With it, every message is checked for a handler and against the codec. */
+  readonly linked?: Linked
+  readonly app?: App | undefined
   readonly record?: (line: string) => void
 }
 
 /** A run ends early after so many events in one simulated second: its messages multiply, or take no time. */
 const maxEventsPerSecond = 100_000
 
-/** All nodes of a model with their apps, once through simulated time. The same options and faults give the same run. */
+/**
+ * The simulation driver. It runs the nodes of a model, with their apps, in simulated time, injects faults and checks the
+ * properties. The same options and faults give the same run. `play` takes the faults from a `FaultSource`; other callers
+ * use `start` and `inject`, and advance the clock of `sim`.
+ */
 export class Run {
   /** The faults that were injected, in order. */
   readonly faults: Fault[]
@@ -54,16 +61,21 @@ export class Run {
   #second = { ends: 0, events: 0 }
   #coded: Named | undefined
 
-  constructor(options: RunOptions, source: FaultSource) {
-    const { closed } = options.model
+  constructor(options: RunOptions, source: FaultSource = scriptedFaults([])) {
+    const { model: closed, network, record } = options
     const { views, gone, running } = closed.world
-    const { record } = options
     this.#options = options
     this.#source = source
     this.faults = [...source.drifts]
     this.sim = createSim({
-      ...{ nodes: closed.nodes, seed: options.seed, model: closed.name },
-      world: views ? { kind: 'views', signals: views } : { kind: 'carried', send: this.#send.bind(this) },
+      nodes: closed.nodes,
+      seed: options.seed,
+      model: closed.name,
+      world: network
+        ? { kind: 'links', links: network }
+        : views
+          ? { kind: 'views', signals: views }
+          : { kind: 'carried', send: this.#send.bind(this) },
       rates: new Map(source.drifts.map(({ node, rate }) => [node, rate])),
       ...(gone && { gone: gone.name }),
       ...(record && { record: (_, line) => record(line) }),
@@ -73,35 +85,39 @@ export class Run {
     this.checker = new PropertyChecker(closed, this.sim)
     this.#links = new Links(closed, this.sim, transmission => {
       const messageFault = closed.begins && !this.checker.begun ? undefined : source.messageFault(transmission)
-      if (messageFault && !this.#over) this.faults.push(messageFault)
+      if (messageFault && !this.over) this.faults.push(messageFault)
       return messageFault
     })
     const ids = closed.nodes.map(node => node.self)
     this.#announce =
-      running?.tells && ticking(this.sim, ids, running.tells.name, signal => this.checker.signal(1, signal))
+      running?.tells && startTicks(this.sim, ids, running.tells.name, signal => this.checker.signal(1, signal))
   }
 
-  async play(): Promise<this> {
-    const { model, duration, operator } = this.#options
-    const { nodes, world } = model.closed
-    const ids = nodes.map(node => node.self)
+  start(): void {
+    const { nodes, world, begins } = this.#options.model
     this.#within = 'start'
     // With views and restarts, nodes begin switched off and boot one by one.
-    const first = world.views && world.faults.restarts > 0 && !model.closed.begins ? [] : ids
+    const first = world.views && world.faults.restarts > 0 && !begins ? [] : nodes.map(node => node.self)
     for (const id of first) this.#hostApp(id)
     this.sim.startTogether(first)
     this.#within = undefined
-    this.#check()
+    this.check()
+  }
+
+  /** Performs the whole run. With `operator`, the fault source may send the signals of the world's `operator`. */
+  async play(duration: number, operator: boolean): Promise<this> {
+    const { nodes, world } = this.#options.model
+    this.start()
     // No fault is injected until the model `begins`.
-    while (!this.checker.begun && !this.#over && this.sim.clock.now() < duration)
+    while (!this.checker.begun && !this.over && this.sim.clock.now() < duration)
       await this.#advance({ kind: 'wait', until: duration, steps: 1 })
     for (const next of this.#source.actions(this.sim)) {
-      if (this.#over) break
+      if (this.over) break
       if (next.kind === 'wait') await this.#advance(next)
       else if (this.#possible(next)) this.inject(next)
     }
     await this.#advance({ kind: 'wait', until: duration })
-    const whole = this.sim.reach.healed() && ids.every(id => this.sim.up(id) && !this.sim.paused(id))
+    const whole = this.sim.reach.healed() && nodes.every(({ self }) => this.sim.up(self) && !this.sim.paused(self))
     const budget = (name: string) =>
       world.operators.reduce((sum, one) => sum + (one.signal.name === name ? one.most : 0), 0)
     const signalsLeft =
@@ -112,7 +128,7 @@ export class Run {
     return this
   }
 
-  get #over(): boolean {
+  get over(): boolean {
     return this.flooded || this.checker.violation !== undefined
   }
 
@@ -127,19 +143,19 @@ export class Run {
     const { clock } = this.sim
     const enough = this.steps + steps
     let end = Math.max(until, clock.now())
-    for (let interrupted = true; interrupted && !this.#over; ) {
+    for (let interrupted = true; interrupted && !this.over; ) {
       interrupted = false
       clock.run(end, () => {
         this.#count()
-        this.#check()
+        this.check()
         if (this.steps >= enough) end = clock.now()
-        interrupted = this.#awaits || this.#over || this.steps >= enough
+        interrupted = this.#awaits || this.over || this.steps >= enough
         return interrupted
       })
       if (!this.#awaits) continue
       this.#awaits = false
       await setImmediate()
-      this.#check()
+      this.check()
     }
   }
 
@@ -149,9 +165,14 @@ export class Run {
     if (++this.#second.events > maxEventsPerSecond) this.flooded = true
   }
 
-  #check(): void {
+  /** Checks the current state, and whether a node has halted. */
+  check(): void {
     const halted = this.sim.halted()
-    if (halted) this.checker.fail('breach', `${halted.why.message}, at node ${halted.node}`)
+    if (halted)
+      this.checker.fail('breach', `${halted.why.message}, at node ${halted.node}`, {
+        why: halted.why.message,
+        node: halted.node,
+      })
     this.checker.check()
   }
 
@@ -170,7 +191,7 @@ export class Run {
     this.checker.invalidate()
     if ('node' in action) this.#injectAtNode(action)
     else this.#injectInNetwork(action)
-    this.#check()
+    this.check()
   }
 
   #injectInNetwork(action: Exclude<Action, { node: NodeId }>): void {
@@ -184,13 +205,19 @@ export class Run {
   #injectAtNode(action: Extract<Action, { node: NodeId }>): void {
     const { sim } = this
     const { node } = action
-    const { machines, closed } = this.#options.model
+    const { nodes, world } = this.#options.model
     switch (action.kind) {
       case 'signal':
-        sim.signal(node, parseNamed(byName(machines.flatMap(one => one.hears)), JSON.stringify(action.signal)))
+        sim.signal(
+          node,
+          parseNamed(
+            byName(nodes.flatMap(one => one.stack.machines).flatMap(one => one.hears)),
+            JSON.stringify(action.signal),
+          ),
+        )
         break
       case 'leave':
-        if (closed.world.running?.leaving) sim.signal(node, signalOf(closed.world.running.leaving, []))
+        if (world.running?.leaving) sim.signal(node, signalOf(world.running.leaving, []))
         if (sim.up(node)) sim.stop(node)
         break
       case 'crash':
@@ -218,14 +245,14 @@ export class Run {
 
   /** To be called before the node starts. The app starts after the first step, and receives the signals of that step. */
   #hostApp(id: NodeId): void {
-    const { model, app, seed } = this.#options
-    if (!app) return
+    const { model, linked, app, seed } = this.#options
+    if (!linked || !app) return
     const { sim } = this
-    const hosted = hostApp(model, model.closed.nodes[id - 1] as Node, {
+    const hosted = hostApp(linked, model.nodes[id - 1] as Node, {
       hear: signal => {
         const before = this.steps
         sim.signal(id, signal)
-        this.#check()
+        this.check()
         // A crash within this step ends the caller, too.
         if (this.steps === before) throw new Error(`node ${id} has crashed`)
       },
@@ -254,30 +281,31 @@ export class Run {
   }
 
   #observe(node: NodeId, step: NodeStep): void {
-    const { views, gone } = this.#options.model.closed.world
+    const { views, gone } = this.#options.model.world
     this.steps++
     for (const { effect } of step.effects)
       if (effect.kind === 'arm') this.longestTimer = Math.max(this.longestTimer, effect.most)
     this.checker.step(node, step)
     this.#apps.get(node)?.observe(step)
-    if (!views && !this.#within && !(gone && emits(step, gone.name))) this.#check()
+    if (!views && !this.#within && !(gone && emits(step, gone.name))) this.check()
   }
 
   #down(node: NodeId): void {
     this.#apps.get(node)?.end()
     this.#apps.delete(node)
     this.#links.down(node, this.#within === 'reboot')
-    this.checker.signal(node, rec({ kind: 'crash' }))
+    this.checker.crash(node)
     if (this.#within === 'reboot') this.#hostApp(node)
   }
 
   #send(from: NodeId, to: NodeId, message: Named): void {
-    const { stack } = this.#options.model.closed.nodes[to - 1] as Node
-    if (takers(stack, { kind: 'message', from, message }).length === 0)
+    const { model, linked } = this.#options
+    const { stack } = model.nodes[to - 1] as Node
+    if (linked && takers(stack, { kind: 'message', from, message }).length === 0)
       this.checker.fail('unhandled', `no machine of node ${to} handles ${message.kind} from node ${from}`)
-    if (from !== to && message !== this.#coded) {
+    if (linked && from !== to && message !== this.#coded) {
       this.#coded = message
-      const why = codecError(this.#options.model, message)
+      const why = codecError(linked, message)
       if (why !== undefined) this.checker.fail('codec', why)
     }
     if (this.#within === 'start' || this.sim.up(to)) this.#links.send(from, to, message)

@@ -5,21 +5,21 @@ import { check } from '../../lang/check.ts'
 import { shipped } from '../../runtime/testing/specs.ts'
 import { modelsOf } from '../../specs/load.ts'
 import { thorough } from '../../testing/random.ts'
-import { drill, drilling } from './runs.ts'
+import { simulationRun, simulationRuns } from './runs.ts'
 
 const { program, machineOf } = await shipped()
 const storm = close(modelsOf(program).get('Storm') as never, program, machineOf)
 
-describe('a drill', () => {
+describe('a simulation run', () => {
   test.runIf(thorough)('is the same with the same seed, and another one with another', () => {
-    const one = drill(storm, 3)
-    expect(drill(storm, 3)).toEqual(one)
-    expect(drill(storm, 4).steps).not.toBe(one.steps)
+    const one = simulationRun(storm, 3)
+    expect(simulationRun(storm, 3)).toEqual(one)
+    expect(simulationRun(storm, 4).steps).not.toBe(one.steps)
   })
 
   test('spends its budgets and finds nothing where nothing is wrong', () => {
     let last: { runs: number; played: number; found?: object } = { runs: 0, played: 0 }
-    for (const one of drilling(storm, 1, 1, () => false)) last = one
+    for (const one of simulationRuns(storm, 1, 1, () => false)) last = one
     expect(last).toMatchObject({ runs: 1 })
     expect(last.found).toBeUndefined()
     expect(last.played).toBeGreaterThan(20_000)
@@ -43,7 +43,7 @@ describe('a property of single states', () => {
       world { links datagram, delay 1ms .. 2ms  clocks running, every 1s .. 2s  crashes <= 1 restarts }
       always asked: ${property}
     }`
-  const foundBy = (property: string) => drill(closedOf(pings(property)), 1).found
+  const foundBy = (property: string) => simulationRun(closedOf(pings(property)), 1).found
 
   test('is asked at every step', () => {
     expect(foundBy('forall n in alive: n.pings < 3')).toMatchObject({ property: 'asked', node: 1, story: [] })

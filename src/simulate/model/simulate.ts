@@ -51,7 +51,10 @@ export async function simulate<Of extends Model>(
   let timescale: Timescale = { duration: 20_000, timer: 1000, operator: options.operator ?? app === undefined }
   const play: Play = (seed, source, more) => {
     options.beforeRun?.()
-    return new Run({ model, app, seed, ...timescale, ...more }, source).play()
+    return new Run({ model: model.closed, linked: model, app, seed, ...more }, source).play(
+      timescale.duration,
+      timescale.operator,
+    )
   }
   // Timer lengths are computed, so a trial run measures them. Its seed is fixed, so that no run depends on earlier ones.
   timescale = calibrated(timescale, await play(0, new RandomFaults(model.closed, timescale, 0)), options.duration)
@@ -93,7 +96,11 @@ function added(all: Totals, { faults, steps, sim, checker, flooded }: Run, seed:
   for (const { kind } of faults) injected[kind] = (injected[kind] ?? 0) + 1
   const seen = [...checker.seen].map(one => one.name)
   return {
-    ...{ ...all, injected, runs: all.runs + 1, steps: all.steps + steps, flooded: all.flooded + Number(flooded) },
+    ...all,
+    injected,
+    runs: all.runs + 1,
+    steps: all.steps + steps,
+    flooded: all.flooded + Number(flooded),
     simulated: all.simulated + Math.round(sim.clock.now()),
     unseen: all.unseen.filter(name => !seen.includes(name)),
     pending: { ...Object.fromEntries([...checker.pending.keys()].map(one => [one.name, seed])), ...all.pending },

@@ -1,33 +1,65 @@
 import type { Named, NodeId } from '../../core/machine.ts'
+import { List, rec, setOf } from '../../core/value.ts'
 import type { Action } from '../fault.ts'
 import type { Sim } from '../sim.ts'
-import { type Disturbance, tick, tickSignal } from './runs.ts'
 
-const words: Readonly<Record<Exclude<Action['kind'], 'signal'>, Disturbance>> = {
-  ...{ crash: 'Dies', crashWithin: 'Dies', leave: 'Leaves', restart: 'Boots', reboot: 'Boots' },
-  ...{ pause: 'Pauses', resume: 'Resumes', split: 'Splits', heal: 'Heals', cut: 'Cuts', mend: 'Heals' },
+/** Milliseconds between two signals. */
+export const tick = 100
+
+/** The variant by which the signal names the last action. */
+const variants: Readonly<Record<Exclude<Action['kind'], 'signal'>, string>> = {
+  crash: 'Dies',
+  crashWithin: 'Dies',
+  leave: 'Leaves',
+  restart: 'Boots',
+  reboot: 'Boots',
+  pause: 'Pauses',
+  resume: 'Resumes',
+  split: 'Splits',
+  heal: 'Heals',
+  cut: 'Cuts',
+  mend: 'Heals',
 }
 
-/** Says the signal that `clocks running … tells` names, from now on. Gives what is to be called before each action. */
-export function ticking(
+/** Periodically sends the signal that `clocks running … tells` names. Returns a function to call before each action. */
+export function startTicks(
   sim: Sim,
   ids: readonly NodeId[],
   kind: string,
-  hear: (signal: Named) => void,
+  send: (signal: Named) => void,
 ): (action: Action) => void {
   let since = 0
-  let last: Disturbance = 'Heals'
-  const tell = () => hear(tickSignal(kind, sim, ids, since, last))
-  const again = () =>
+  // Nodes that start together are in the same situation as after a partition heals.
+  let last = variants.heal
+  const report = () =>
+    send(
+      rec({
+        kind,
+        quiet: sim.clock.now() - since,
+        last,
+        parts: new List(partitionOf(sim, ids).map(part => setOf(part))),
+      }),
+    )
+  const schedule = () =>
     sim.clock.at(sim.clock.now() + tick, () => {
-      tell()
-      again()
+      report()
+      schedule()
     })
-  again()
+  schedule()
   return action => {
     if (action.kind === 'signal') return
     since = sim.clock.now()
-    last = words[action.kind]
-    tell()
+    last = variants[action.kind]
+    report()
   }
+}
+
+/** Returns the sets of connected nodes, or none while a link works in one direction only or a node is paused. */
+function partitionOf(sim: Sim, ids: readonly NodeId[]): NodeId[][] {
+  const up = ids.filter(sim.up)
+  const both = (a: NodeId, b: NodeId) => sim.reach.reaches(a, b) && sim.reach.reaches(b, a)
+  const either = (a: NodeId, b: NodeId) => sim.reach.reaches(a, b) || sim.reach.reaches(b, a)
+  if (up.some(a => sim.paused(a) || up.some(b => either(a, b) && !both(a, b)))) return []
+  const parts = up.map(a => up.filter(b => both(a, b)))
+  return parts.filter((part, i) => part[0] === up[i])
 }
