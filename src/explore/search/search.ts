@@ -1,7 +1,7 @@
 /*
  * The breadth-first search. It stores and expands states through an `Engine`, and checks safety level by level, then
- * refinement and liveness. `spread` distributes it over MPI ranks. `depth` and `simulate` are
- * the depth-first search and the random walks.
+ * refinement and liveness. `spread` distributes it over MPI ranks. `depth` and `simulate` are the depth-first search
+ * and the random walks.
  */
 
 import { isLive, liveness } from '../live/liveness.ts'
@@ -20,7 +20,7 @@ import {
   saveParts,
 } from '../results/checkpoint.ts'
 import { Coverage, neverTaken } from '../results/coverage.ts'
-import { type Growth, growing } from '../results/growth.ts'
+import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
 import { type LastAction, pathTo } from '../results/path.ts'
 import {
@@ -154,7 +154,9 @@ export class Search {
   }
 
   *run(): Generator<Progress, Report> {
-    const outcome = yield* this.#live(yield* this.#refined(yield* this.#safe()))
+    const safe = yield* this.#safe()
+    const [limit, progress] = [(bytes: number) => this.limit(bytes), () => this.progress(this.parent)]
+    const outcome = yield* this.#live(yield* refined(this.space, safe, this.#wanted, limit, progress))
     const { engine, space, depth } = this
     return withoutRoot(space, {
       model: space.model.name,
@@ -184,11 +186,6 @@ export class Search {
       if (!(error instanceof HeapFull)) throw error
       return this.#incomplete('memory')
     }
-  }
-
-  #refined(safe: Conclusion): Generator<Progress, Conclusion> {
-    const progress = () => this.progress(this.parent)
-    return refined(this.space, safe, this.#wanted, bytes => this.limit(bytes), progress)
   }
 
   /** Checks liveness, once the safety search is complete and has found no violation. */
@@ -230,7 +227,7 @@ export class Search {
 
   *#levels(): Generator<Progress, Conclusion> {
     for (; this.parent < this.to; this.#from = this.to, this.to = this.engine.count) {
-      if (this.parent === this.#from && this.#enoughFound) break
+      if (this.parent === this.#from && this.found.size > 0 && this.#wanted.every(one => this.found.has(one))) break
       if (this.depth >= this.limits.depth) return this.#incomplete(`depth ${this.limits.depth}`)
       while (this.parent < this.to) yield* this.advance()
       if (this.engine.count > this.to) this.depth++
@@ -267,22 +264,17 @@ export class Search {
     }
   }
 
-  get #enoughFound(): boolean {
-    return this.found.size > 0 && this.#wanted.every(one => this.found.has(one))
-  }
-
   protected progress(parent: number): Progress {
-    const { count, generated } = this.engine
-    const frontier = count - parent
     const { depth, engine } = this
+    const { count, generated } = engine
     const bytes = () => this.bytes
     const save = engine.save?.bind(engine)
     return {
       depth,
       distinct: count,
       generated,
-      frontier,
-      growing: () => this.#growing(),
+      frontier: count - parent,
+      growing: () => growing(this.space.parts, engine.states),
       // This is a getter because it is rarely read and slow to compute.
       get bytes() {
         return bytes()
@@ -300,27 +292,11 @@ export class Search {
     const over = this.parent === this.to
     const [from, to] = over ? [this.to, engine.count] : [this.#from, this.to]
     const depth = over && to > from ? this.depth + 1 : this.depth
-    const search: SearchState = {
-      depth,
-      bounded: this.bounded,
-      from,
-      parent: this.parent,
-      to,
-      unseen: [...this.#unseen],
-      closed: engine.closed,
-      found: [...this.found.values()],
-    }
-    const { model } = this.space
-    return {
-      muster: 'checkpoint',
-      version: 1,
-      model: model.name,
-      hash: hashOf(model),
-      parts: saveParts(this.space),
-      coverage: saveCoverage(this.#coverage),
-      engine,
-      search,
-    }
+    const { bounded, parent, space } = this
+    const [unseen, found] = [[...this.#unseen], [...this.found.values()]]
+    const search: SearchState = { depth, bounded, from, parent, to, unseen, closed: engine.closed, found }
+    const header = { muster: 'checkpoint', version: 1, model: space.model.name, hash: hashOf(space.model) } as const
+    return { ...header, parts: saveParts(space), coverage: saveCoverage(this.#coverage), engine, search }
   }
 
   /** Restores everything but the visited states. */
@@ -370,10 +346,6 @@ export class Search {
     return enough() || undefined
   }
 
-  #growing(): Growth[] {
-    return growing(this.space.parts, this.engine.states)
-  }
-
   #findings(): Finding[] {
     const own = this.engine.takeCoverage?.()
     if (own) {
@@ -395,7 +367,15 @@ export class Search {
     const checked = [...this.#unseen].map(q => this.checked[q] as Role)
     const unseen = checked.filter(one => one.role === 'sometimes').map(one => one.judge.property.name)
     const verdict = findings.length > 0 ? 'violated' : 'incomplete'
-    return { verdict, findings, vacuous: [], limit, unseen, grew, growing: this.#growing() }
+    return {
+      verdict,
+      findings,
+      vacuous: [],
+      limit,
+      unseen,
+      grew,
+      growing: growing(this.space.parts, this.engine.states),
+    }
   }
 
   #conclude(): Conclusion {

@@ -39,7 +39,7 @@ export interface Simulation {
   readonly limit?: string
 }
 
-export interface Walked {
+interface Walked {
   readonly runs: number
   readonly steps: number
   readonly bytes: number
