@@ -1,5 +1,6 @@
 import { shellWord } from '../../core/shell.ts'
 import { meaningOfResult } from '../../formats/agent-results.ts'
+import { statusLine } from '../../formats/cib/text/status-lines.ts'
 import { type Line, type Trouble, trouble } from './trouble.ts'
 
 /** A failed action of a resource, in any version's wording. */
@@ -15,12 +16,10 @@ export interface FailedAction {
   readonly time: string | undefined
 }
 
-const keyed = /^([\w.:-]+?)_(migrate_to|migrate_from|[a-z-]+)_\d+ (?:on |\(node=)([\w.-]+)(.*)/
-const spoken = /^([\w.:-]+) (?:\w+-interval )?([a-z_-]+) on ([\w.-]+) ((?:returned '|could not be executed).*)/
-
 export function failedAction(at: Line): FailedAction | undefined {
-  const [, id, task = '', node = '', rest = ''] = keyed.exec(at.text) ?? spoken.exec(at.text) ?? []
-  if (id === undefined) return undefined
+  const line = statusLine.failedKey(at.text) ?? statusLine.failedSentence(at.text)
+  if (!line) return undefined
+  const { id, task, node, result: rest } = line
   const result = /^(?:returned| )? ?'([^']*)'/.exec(rest)?.[1] ?? /\): ([a-z ]+)$/.exec(rest)?.[1]
   const status = /status='?([A-Za-z ]+)/.exec(rest)?.[1] ?? /could not be executed \(([^)]*)/.exec(rest)?.[1]
   const reason = (/exit-?reason='(.*?)'(?:,|$)/.exec(rest) ??

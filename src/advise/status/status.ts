@@ -20,7 +20,9 @@ export function troublesIn(texts: readonly StatusText[]): readonly Trouble[] {
   const lines = uncoloured.flatMap(({ file, text }) =>
     statementsOf(isMonitorXml(text) ? monitorText(text) : isXml(text) ? '' : unwrapped(text)).map(
       ({ line, indent, text: said }) => ({
-        ...{ file, line, indent },
+        file,
+        line,
+        indent,
         text: said
           .slice(0, most.ofLine)
           .replace(/[\s\p{Cc}]+/gu, ' ')

@@ -1,15 +1,16 @@
+import { namesIn, statusLine } from '../../formats/cib/text/status-lines.ts'
 import { type FailedAction, failedAction, fencingTrouble } from './failures.ts'
 import type { Line } from './trouble.ts'
 
-/** What one run of crm_mon showed. */
+/** The output of one run of crm_mon. */
 export interface View {
   readonly lines: Line[]
   coordinator?: { readonly at: Line; readonly name: string; readonly quorate: boolean }
-  /** With the words for their state, in lower case. */
+  /** The nodes, each with its state in lower case. */
   readonly nodes: Map<string, { readonly at: Line; readonly state: string }>
   readonly instances: Instance[]
   readonly failures: FailedAction[]
-  /** Of the migration summary. */
+  /** The resources that the migration summary shows at their migration threshold. */
   readonly bans: { readonly at: Line; readonly resource: string; readonly node: string; readonly count: string }[]
   readonly attributes: { readonly at: Line; readonly node: string; readonly name: string; readonly value: string }[]
 }
@@ -39,15 +40,7 @@ export const isAiling = ({ words }: Instance): boolean =>
 export const isStopped = ({ words }: Instance): boolean => /(?:^|\) )Stopped/.test(words)
 export const isIntended = ({ words }: Instance): boolean => /disabled|target-role|unmanaged|maintenance/.test(words)
 
-const roles =
-  'Started|Stopped|Starting|Stopping|Monitoring|Migrating|Promoting|Demoting|Masters?|Slaves?|Promoted|Unpromoted|FAILED'
-const role = new RegExp(`^(?:${roles})$`)
-const primitive = new RegExp(
-  `^([\\w.-]+)(?::\\d+)? (?:\\([\\d.a-f:]+\\) )?\\(\\w+:\\S+\\):? ?((?:\\([^()]*\\) )?(?:${roles})\\b.*)`,
-)
-const listed = new RegExp(`^((?:${roles})(?: \\([a-z ]+\\))?): \\[(.*)\\]$`)
-
-/** People post the status of several nodes one after the other. */
+/** Splits the lines into views, since a text may hold the status of several nodes in turn. */
 export function viewsOf(lines: readonly (Line & { readonly indent: number })[]): readonly View[] {
   const views: View[] = []
   let view: View | undefined
@@ -55,43 +48,49 @@ export function viewsOf(lines: readonly (Line & { readonly indent: number })[]):
   let set: Container | undefined
   for (const at of lines) {
     const { text, indent } = at
-    const [, name, rest = ''] = /^Current DC: ([\w.-]+)(.*)/.exec(text) ?? []
-    if (!view || (name !== undefined && view.coordinator) || view.lines[0]?.file !== at.file) {
+    const dc = statusLine.dc(text)
+    if (!view || (dc && view.coordinator) || view.lines[0]?.file !== at.file) {
       view = { lines: [], nodes: new Map(), instances: [], failures: [], bans: [], attributes: [] }
       views.push(view)
       node = undefined
     }
     view.lines.push(at)
-    if (name !== undefined) view.coordinator = { at, name, quorate: !rest.includes('WITHOUT quorum') }
-    const [, state, all] = /^(?:Remote|Guest)?(Online|OFFLINE): \[(.*)\]$/.exec(text) ?? []
-    for (const one of namesIn(all)) view.nodes.set(one, { at, state: state?.toLowerCase() ?? '' })
-    const [, host, how] = /^(?:Remote|Guest)?Node:? ([\w.-]+)(?:@\S*)?(?: \(\S+\))?:(.*)/.exec(text) ?? []
-    if (host !== undefined || /resources:$/i.test(text) !== (text === 'Resources:')) node = host
-    if (host !== undefined && /^ (?:online|OFFLINE|standby|UNCLEAN|maintenance|pending)/.test(how ?? ''))
-      view.nodes.set(host, { at, state: how?.trim().toLowerCase() ?? '' })
-    const [, status, nodes] = listed.exec(text) ?? []
-    if (set && indent <= set.indent && status === undefined) set = undefined
-    const [, sort, id = '', member] =
-      /^((?:Clone|Master\/Slave) Set|(?:Container bundle|\w+ container)(?: set)?): ([\w.-]+)(?: \[(\S+)\])?/i.exec(
-        text,
-      ) ?? []
-    if (sort) set = { at, name: id, member, indent, promotable: /^Master|promotable/.test(text) }
-    if (status !== undefined && set)
-      view.instances.push({ at, resource: set.member ?? set.name, nodes: namesIn(nodes), words: status, set })
-    const [, resource, words = ''] = primitive.exec(text) ?? []
-    if (resource !== undefined) {
+    if (dc) view.coordinator = { at, name: dc.name, quorate: !dc.inquorate }
+    const host = statusLine.nodeState(text)
+    const { nodes = '', state = '' } = host ?? statusLine.nodeList(text) ?? {}
+    for (const one of namesIn(nodes)) view.nodes.set(one, { at, state: state.toLowerCase() })
+    // A heading of all resources ends the section of a node.
+    if (/resources:$/i.test(text) && text !== 'Resources:') node = undefined
+    node = host ? namesIn(host.nodes)[0] : (statusLine.nodeHeading(text)?.node ?? node)
+    const listed = statusLine.instances(text)
+    if (set && indent <= set.indent && !listed) set = undefined
+    const opened = statusLine.clone(text) ?? statusLine.bundle(text)
+    if (opened?.id)
+      set = {
+        at,
+        name: opened.id,
+        member: opened.member || undefined,
+        indent,
+        promotable: /^Master|promotable/.test(text),
+      }
+    if (listed && set) {
+      const words = listed.role + listed.remark
+      view.instances.push({ at, resource: set.member ?? set.name, nodes: namesIn(listed.nodes), words, set })
+    }
+    const primitive = statusLine.primitive(text)
+    if (primitive?.agent) {
+      const { id: resource, agent, state: words } = primitive
       const named = namesIn(words)
-      const agent = /\((\w+:\S+)\)/.exec(text)?.[1] ?? ''
       view.instances.push({ at, resource, agent, nodes: named.length === 0 && node ? [node] : named, words, set })
     }
     const failure = failedAction(at)
     if (failure) view.failures.push(failure)
-    const [, counted, threshold, count = ''] =
-      /^([\w.-]+)(?::\d+)?: migration-threshold=(\d+) fail-count=(\w+)/.exec(text) ?? []
-    if (counted && node && Number(threshold) > 0 && !(Number(count) < Number(threshold)))
-      view.bans.push({ at, resource: counted, node, count })
-    const [, attribute, value = ''] = /^(\S+) : (\S+)/.exec(text) ?? []
-    if (attribute !== undefined && node !== undefined) view.attributes.push({ at, node, name: attribute, value })
+    const { id = '', threshold, count } = statusLine.failCount(text) ?? {}
+    if (count && node && Number(threshold) > 0 && !(Number(count) < Number(threshold)))
+      view.bans.push({ at, resource: id.replace(/:\d+$/, ''), node, count })
+    const attribute = statusLine.attribute(text)
+    if (attribute?.value && node)
+      view.attributes.push({ at, node, name: attribute.name, value: attribute.value.replace(/ .*/, '') })
   }
   return views.filter(
     one =>
@@ -99,11 +98,4 @@ export function viewsOf(lines: readonly (Line & { readonly indent: number })[]):
       one.nodes.size + one.instances.length + one.failures.length > 0 ||
       one.lines.some(at => fencingTrouble(at, new Set())),
   )
-}
-
-function namesIn(words = ''): string[] {
-  return words
-    .replace(/\([^()]*\)|@\S*/g, '')
-    .split(/[ [\]]/)
-    .filter(word => /^\w[\w.-]*$/.test(word) && !role.test(word))
 }

@@ -142,14 +142,16 @@ function history(id: string, { primitive, active, failures }: Known, draft: Draf
     const digest = digestOf(new Map([...valuesIn(op, 'instance_attributes'), ...parameters, ...timeout]))
     const key = `${call}:0:${task === 'monitor' && interval === 0 ? notRunning : 0}:00000000-0000-0000-0000-000000000000`
     return part('lrm_rsc_op', at, {
-      ...{
-        id: `${id}_${name}_0`,
-        operation_key: `${id}_${task}_${interval}`,
-        operation: task,
-        interval: String(interval),
-      },
-      ...{ 'call-id': String(call), 'rc-code': String(code), 'op-status': '0', 'op-digest': digest },
-      ...{ 'transition-key': key, 'transition-magic': `0:${code};${key}` },
+      id: `${id}_${name}_0`,
+      operation_key: `${id}_${task}_${interval}`,
+      operation: task,
+      interval: String(interval),
+      'call-id': String(call),
+      'rc-code': String(code),
+      'op-status': '0',
+      'op-digest': digest,
+      'transition-key': key,
+      'transition-magic': `0:${code};${key}`,
     })
   }
   const failure = failures.find(one => one.action)

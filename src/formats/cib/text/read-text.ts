@@ -115,7 +115,7 @@ function read(one: Statement, readers: Readers): boolean {
       listing.expect('')
       const prints = readCommand(words, words[0] ?? one, draft) ?? ''
       listing.expect(prints)
-      if (/^(?:crm_mon|(?:pcs|crm) status$)/.test(prints)) monitor.anew(one)
+      if (/^(?:crm_mon|(?:pcs|crm) status$)/.test(prints)) monitor.nextStatus(one)
     }
   } else if (/^xml\s+</.test(one.text)) readCrmXml(one.text.slice('xml'.length).trim(), one, draft)
   // A resource may be called `group` or `master`.
@@ -159,8 +159,12 @@ function cibOf(draft: Draft, status: Status): Part {
   const online = states.children.filter(one => one.attributes.crmd === 'online')
   const coordinator = online.find(one => one.attributes.uname === status.coordinator) ?? online[0]
   const attributes = {
-    ...{ 'validate-with': schemaOf(properties), admin_epoch: '0', epoch: '1', num_updates: '0' },
-    ...{ 'have-quorum': status.quorate === false ? '0' : '1', 'dc-uuid': coordinator?.attributes.id },
+    'validate-with': schemaOf(properties),
+    admin_epoch: '0',
+    epoch: '1',
+    num_updates: '0',
+    'have-quorum': status.quorate === false ? '0' : '1',
+    'dc-uuid': coordinator?.attributes.id,
   }
   return part('cib', top, attributes, [part('configuration', top, {}, sections), states])
 }

@@ -3,20 +3,21 @@ import type { Draft } from './draft.ts'
 import type { Place, Statement } from './lines.ts'
 import { Nesting } from './nesting.ts'
 import { agentOf, type Part, pairsAt, part } from './parts.ts'
-import { entry, identifier, NotUnderstood } from './words.ts'
+import { namesIn, statusLine } from './status-lines.ts'
+import { entry, NotUnderstood } from './words.ts'
 
-/** What `pcs status`, `crm status` or crm_mon showed. */
+/** The cluster status as shown by `pcs status`, `crm status` or crm_mon. */
 export interface Status {
   /** Absent where the text has no status. */
   at?: Place
   coordinator?: string
   quorate?: boolean
-  /** It said that nothing runs. */
+  /** The text reports no active resources. */
   idle?: true
-  /** With the words that tell their state, in lower case. */
+  /** The nodes, each with its state in lower case. */
   readonly nodes: Map<string, { readonly state: string; readonly at: Place }>
   readonly shown: Set<Part>
-  /** Primitives that are listed under a node, with what their role tells of them. */
+  /** The primitives that are listed under a node, and whether their role shows them to be promotable. */
   readonly byNode: Map<Part, 'promotable' | 'plain'>
   readonly active: Active[]
   readonly failures: Failure[]
@@ -43,8 +44,8 @@ export interface Failure {
   readonly count?: string
 }
 
-/** Headings, and lines that a decision does not rest on. */
-const asides =
+/** Headings, and lines that do not affect scheduling. */
+const ignored =
   /^(?:Cluster name:|Cluster Summary:|Cluster Status:|Stack:|Last (?:updated|change):|Version:|Status of pacemakerd:|\d+ (?:nodes?|resources?)\b.* configured|Node List:|(?:In)?active resources:|Failed (?:Resource |Fencing )?Actions:|Migration Summary:|Daemon Status:|PCSD Status:|Tickets:|Fencing History:|WARNINGS?:$|No inactive resources$|\S+ \(\S+\): ORPHANED Stopped$|Operations:$|\(\d+\) [a-z_-]+: .*rc=|(?:Pending|Failed) Fencing Actions:|(?:reboot|turning off|off|on|unfencing) of \S+ (?:failed|successful|pending)|(?:corosync|pacemaker|pcsd|sbd|cman|pacemaker_remote): \w+\/\w+$|[\w.-]+(?: \(\S+\))?: (?:Online|Offline)$|The cluster will not attempt to)/i
 
 const codes = {
@@ -56,13 +57,23 @@ const codes = {
   'not running': 7,
   promoted: 8,
 }
-const states =
-  'Started|Stopped|Starting|Stopping|Monitoring|Migrating|Promoting|Demoting|Master|Slave|Promoted|Unpromoted|FAILED'
-const state = new RegExp(`^(?:${states})$`)
 
-type Reading = readonly [RegExp, (groups: readonly (string | undefined)[], at: Statement) => unknown]
+/** Interprets a line. Returns false if the line is of another kind. */
+type Rule = (text: string, at: Statement) => boolean
 
-function nothing(): Status {
+/** `apply` may return false to reject a line that has the right form in the wrong context. */
+function rule<T>(parse: (text: string) => T | undefined, apply: (fields: T, at: Statement) => unknown): Rule {
+  return (text, at) => {
+    const fields = parse(text)
+    return fields !== undefined && apply(fields, at) !== false
+  }
+}
+
+function phrase(pattern: RegExp, apply: (at: Statement) => unknown): Rule {
+  return (text, at) => pattern.test(text) && apply(at) !== false
+}
+
+function emptyStatus(): Status {
   return {
     nodes: new Map(),
     shown: new Set(),
@@ -74,15 +85,15 @@ function nothing(): Status {
   }
 }
 
-/** Reads a status as Pacemaker 1.1 to 3.0 print it, line by line. */
+/** Converts the lines of a status to resources of the CIB draft and to their state. */
 export class StatusReader {
-  status = nothing()
+  status = emptyStatus()
   #earlier: Status | undefined
   readonly #draft: Draft
   readonly #nesting: Nesting
-  /** Whose attributes or failures are being listed. */
+  /** The node whose attributes or failures are being listed. */
   #node: string | undefined
-  /** Whose resources may be listed next, as `crm_mon --group-by-node` does. */
+  /** The node whose resources may be listed next, as by `crm_mon --group-by-node`. */
   #host: string | undefined
   #clone: Part | undefined
   /** The indent of a bundle whose replicas are being listed. */
@@ -93,117 +104,84 @@ export class StatusReader {
     this.#nesting = new Nesting(draft)
   }
 
-  /** Each may say by `false` that the line is not its own after all. */
-  readonly #readings: readonly Reading[] = [
-    [/^Current DC: (\S+)(.*)/, ([name, rest = ''], at) => this.#begin(name, rest, at)],
-    [/^Resources:$/, (_, at) => this.#host !== undefined && at.indent > 0],
-    [/^(?:Full list of resources:|No resources)$/i, () => this.#draft.complete.add('resources')],
-    [/^No active resources$/i, () => Object.assign(this.status, { idle: true })],
-    [
-      /^No stonith devices and stonith-enabled is not false|^WARNING: no stonith devices/,
-      () => this.#draft.complete.add('properties'),
-    ],
-    [
-      /^\*+ Resource management is DISABLED/,
-      (_, at) => this.#draft.setProperties(pairsAt(at, { 'maintenance-mode': 'true' })),
-    ],
-    [
-      /^(Remote|Guest)?(Online|OFFLINE): \[(.*)\]$/,
-      ([kind = '', how, list], at) => this.#nodes(namesIn(list), `${kind} ${how}`, at),
-    ],
-    [
-      /^(Remote|Guest)?Node (\S+)(?: \(\S+\))?: ((?:online|OFFLINE|standby|UNCLEAN|maintenance|pending).*)/,
-      ([kind = '', name, how], at) => {
-        this.#nodes(namesIn(name), `${kind} ${how}`, at)
-        this.#host = namesIn(name)[0]
-      },
-    ],
-    [
-      /^Node:? (?!Attributes:|Utilization:)([\w.-]+)(?:@\S+)?(?: \(\S+\))?:(?: (\S+) : (\S+))?$/,
-      ([node, name, value], at) => {
-        this.#node = node
-        if (name) this.#attribute(name, value, at)
-      },
-    ],
-    [
-      /^Resource Group: ([\w.-]+)(?::\d+)?(.*)/,
-      ([id = '', rest = ''], at) => this.#enter(this.#draft.resource(id, at, 'group'), rest, at),
-    ],
-    [
-      /^(Clone|Master\/Slave) Set: ([\w.-]+)(?: \[(\S+)\])?(.*)/,
-      ([sort, id = '', member, rest = ''], at) =>
-        this.#cloneSet(id, member, sort === 'Clone' ? rest : `${rest} promotable`, at),
-    ],
-    [
-      /^(Masters|Slaves|Promoted|Unpromoted|Started|Stopped)( \([a-z ]+\))?: \[(.*)\]$/,
-      ([role, why = '', list], at) =>
-        this.#clone !== undefined && this.#runs(this.#clone, '', `${role?.replace(/s$/, '')}${why} ${list}`, at),
-    ],
-    [
-      new RegExp(`^([\\w.-]+)(:\\d+)? (?:\\((\\w+:\\S+)\\):? ?)?((?:\\([^()]*\\) )?(?:${states})\\b.*)`),
-      ([id = '', instance = '', agent, rest = ''], at) => this.#primitive(id, instance, agent, rest, at),
-    ],
-    [
-      /^(\S+?)_(migrate_to|migrate_from|[a-z-]+)_(\d+) (?:on |\(node=)([\w.-]+)(.*)/,
-      ([id, task = '', interval, node, rest = ''], at) =>
-        this.#failure(id, node, at, {
-          action: { task, interval: Number(interval), code: Number(/(?:' \(|rc=)(\d+)/.exec(rest)?.[1] ?? 1) },
-        }),
-    ],
-    [
-      /^(\S+) (?:(\w+)-interval )?([a-z_-]+) on (\S+) (?:returned '([^']*)'|could not be executed)/,
-      ([id, interval = '', task = '', node, why], at) =>
-        this.#failure(id, node, at, {
-          action: {
-            task: task.replace('probe', 'monitor'),
-            interval: msIn(interval),
-            code: entry(codes, why?.toLowerCase()) ?? 1,
-          },
-        }),
-    ],
-    [
-      /^(\S+): migration-threshold=\S+(?: fail-count=(\S+))?/,
-      ([id, count = '0'], at) => this.#failure(id, this.#node, at, { count }),
-    ],
-    [
-      /^(\S+?):? (granted|revoked)\b( \[standby\])?/,
-      ([id, how, standby], at) =>
-        this.status.tickets.push(
-          part('ticket_state', at, { id, granted: String(how === 'granted'), standby: standby && 'true' }),
-        ),
-    ],
-    [/^(\S+) : ?(.*?)(?: : Connectivity.*)?$/, ([name = '', value], at) => this.#attribute(name, value, at)],
+  /** The first rule that accepts a line interprets it. */
+  readonly #rules: readonly Rule[] = [
+    rule(statusLine.dc, ({ name, inquorate }, at) => {
+      this.nextStatus(at)
+      Object.assign(this.status, { coordinator: name, quorate: !inquorate })
+    }),
+    phrase(/^Resources:$/, at => this.#host !== undefined && at.indent > 0),
+    phrase(/^(?:Full list of resources:|No resources)$/i, () => this.#draft.complete.add('resources')),
+    phrase(/^No active resources$/i, () => Object.assign(this.status, { idle: true })),
+    phrase(/^No stonith devices and stonith-enabled is not false|^WARNING: no stonith devices/, () =>
+      this.#draft.complete.add('properties'),
+    ),
+    phrase(/^\*+ Resource management is DISABLED/, at =>
+      this.#draft.setProperties(pairsAt(at, { 'maintenance-mode': 'true' })),
+    ),
+    rule(statusLine.nodeList, ({ type, state, nodes }, at) => this.#nodes(namesIn(nodes), `${type} ${state}`, at)),
+    rule(statusLine.nodeState, ({ type, state, nodes }, at) => {
+      this.#nodes(namesIn(nodes), `${type} ${state}`, at)
+      this.#host = namesIn(nodes)[0]
+    }),
+    rule(statusLine.nodeHeading, ({ node, name, value }, at) => {
+      this.#node = node
+      if (name) this.#attribute(name, value, at)
+    }),
+    rule(statusLine.group, ({ id, remarks }, at) => this.#enter(this.#draft.resource(id, at, 'group'), remarks, at)),
+    rule(statusLine.clone, ({ master, id, member, remarks }, at) => {
+      this.#clone = this.#draft.resource(id, at, 'clone')
+      this.#enter(this.#clone, master ? `${remarks} promotable` : remarks, at)
+      if (member) this.#draft.adopt(this.#clone, this.#draft.resource(member, at), at)
+    }),
+    rule(
+      statusLine.instances,
+      ({ role, remark, nodes }, at) =>
+        this.#clone !== undefined && this.#runs(this.#clone, '', `${role.replace(/s$/, '')}${remark} ${nodes}`, at),
+    ),
+    rule(statusLine.primitive, ({ id, instance, agent, state }, at) => this.#primitive(id, instance, agent, state, at)),
+    rule(statusLine.failedKey, ({ id, task, interval, node, result }, at) => {
+      const code = Number(/(?:' \(|rc=)(\d+)/.exec(result)?.[1] ?? 1)
+      return this.#failure(id, node, at, { action: { task, interval: Number(interval), code } })
+    }),
+    rule(statusLine.failedSentence, ({ id, task, interval, node, result }, at) => {
+      const code = entry(codes, /^returned '([^']*)'/.exec(result)?.[1]?.toLowerCase()) ?? 1
+      const action = { task: task.replace('probe', 'monitor'), interval: msIn(interval), code }
+      return this.#failure(id, node, at, { action })
+    }),
+    rule(statusLine.failCount, ({ id, count }, at) => this.#failure(id, this.#node, at, { count: count || '0' })),
+    rule(statusLine.ticket, ({ id, state, standby }, at) => {
+      const attributes = { id, granted: String(state === 'granted'), standby: standby ? 'true' : undefined }
+      this.status.tickets.push(part('ticket_state', at, attributes))
+    }),
+    rule(statusLine.attribute, ({ name, value }, at) => this.#attribute(name, value, at)),
   ]
 
-  /** Whether it is a line of a status. */
+  /** Returns whether the line belongs to a status. */
   read(at: Statement): boolean {
     const text = at.text
       .slice(0, 2_000)
       .replace(/\s+/g, ' ')
       .replace(/^(?:[*+•-] |\*(?=\w))/, '')
     if (/^(?:(?:In)?active|Full list of) resources:/i.test(text)) this.#host = undefined
-    if (asides.test(text) || at.indent > this.#bundle) return true
-    this.#bundle = /^(?:Container bundle|(?:docker|podman|rkt) container)(?: set)?: /i.test(text) ? at.indent : Infinity
+    if (ignored.test(text) || at.indent > this.#bundle) return true
+    this.#bundle = statusLine.bundle(text) ? at.indent : Infinity
     const isReplica = this.#host !== undefined && /^\S+-(?:docker|podman|rkt)-\d+ \(ocf:/.test(text)
     if (this.#bundle === at.indent || isReplica)
       throw new NotUnderstood(at, 'the status of a bundle and its replicas; they count as stopped')
-    for (const [pattern, take] of this.#readings) {
-      const found = pattern.exec(text)
-      if (!found || take(found.slice(1), at) === false) continue
-      this.status.at ??= at
-      return true
-    }
-    return false
+    if (!this.#rules.some(one => one(text, at))) return false
+    this.status.at ??= at
+    return true
   }
 
-  /** Another status follows. */
-  anew(at: Place): void {
+  /** Begins another status in the same text. */
+  nextStatus(at: Place): void {
     this.#nesting.close()
     this.#host = undefined
     if (this.status.shown.size === 0) return
     this.#draft.assume(at, 'the text shows more than one status: the last that lists anything is taken for the present')
     this.#earlier = this.status
-    this.status = nothing()
+    this.status = emptyStatus()
   }
 
   /** The present status: the last, unless that was cut off before its nodes. */
@@ -211,20 +189,14 @@ export class StatusReader {
     return this.status.nodes.size + this.status.shown.size === 0 ? (this.#earlier ?? this.status) : this.status
   }
 
-  #begin(coordinator: string | undefined, rest: string, at: Place): void {
-    this.anew(at)
-    Object.assign(this.status, { coordinator, quorate: !rest.includes('WITHOUT quorum') })
-  }
-
   #nodes(names: readonly string[], words: string, at: Place): void {
-    if (names.some(name => this.status.nodes.has(name))) this.anew(at)
+    if (names.some(name => this.status.nodes.has(name))) this.nextStatus(at)
     for (const name of names) this.status.nodes.set(name, { state: words.toLowerCase(), at })
     this.#draft.complete.add('nodes')
   }
 
-  #attribute(name: string, value: string | undefined, { line, column }: Place): boolean {
-    if (this.#node !== undefined)
-      this.status.attributes.push({ node: this.#node, name, value: value ?? '', line, column })
+  #attribute(name: string, value: string, { line, column }: Place): boolean {
+    if (this.#node !== undefined) this.status.attributes.push({ node: this.#node, name, value, line, column })
     return this.#node !== undefined
   }
 
@@ -239,7 +211,7 @@ export class StatusReader {
     return true
   }
 
-  /** Where the text has the configuration as well, that says what a resource is. */
+  /** If the text also has the configuration, that takes precedence over the status. */
   #enter(one: Part, remarks: string, at: Statement): void {
     const draft = this.#draft
     const parent = this.#nesting.enter(one, at)
@@ -250,17 +222,11 @@ export class StatusReader {
     for (const [remark, values] of remarked) if (remark.test(remarks)) draft.setMeta(one, at, values)
   }
 
-  #cloneSet(id: string, member: string | undefined, remarks: string, at: Statement): void {
-    this.#clone = this.#draft.resource(id, at, 'clone')
-    this.#enter(this.#clone, remarks, at)
-    if (member !== undefined) this.#draft.adopt(this.#clone, this.#draft.resource(member, at), at)
-  }
-
-  #primitive(id: string, instance: string, agent: string | undefined, rest: string, at: Statement): boolean {
+  #primitive(id: string, instance: string, agent: string, rest: string, at: Statement): boolean {
     // Without an agent it may be a sentence.
-    if (agent === undefined && (!this.status.at || namesIn(rest).length > 1)) return false
+    if (!agent && (!this.status.at || namesIn(rest).length > 1)) return false
     const one = this.#draft.resource(id, at)
-    if (agent !== undefined && one.name === 'primitive' && !this.#draft.defined.has(one))
+    if (agent && one.name === 'primitive' && !this.#draft.defined.has(one))
       Object.assign(one.attributes, agentOf(agent))
     this.#enter(one, rest.match(/\([^()]*\)/g)?.join() ?? '', at)
     const host = namesIn(rest).length === 0 ? this.#host : undefined
@@ -271,15 +237,18 @@ export class StatusReader {
   }
 
   #runs(resource: Part, instance: string, words: string, at: Place): void {
-    const told = words.replace(/\([^()]*\)/g, '').split(/[ [\]]/)
-    // `Stopped (not installed)` is all that is shown of such a probe.
+    const tokens = words.replace(/\([^()]*\)/g, '').split(/[ [\]]/)
+    // A failed probe may be shown only as `Stopped (not installed)`.
     const code = entry(codes, /^Stopped \(([a-z ]+)\)/.exec(words)?.[1])
     const probed = this.#draft.primitivesOf(resource)[0]?.attributes.id
     if (code)
       for (const node of namesIn(words))
         this.#failure(probed, node, at, { action: { task: 'monitor', interval: 0, code } })
-    if (told.includes('Stopped') || told.includes('Starting')) return
-    const [promoted, failed] = [told.some(word => /^(?:Master|Promoted|Demoting)$/.test(word)), told.includes('FAILED')]
+    if (tokens.includes('Stopped') || tokens.includes('Starting')) return
+    const [promoted, failed] = [
+      tokens.some(word => /^(?:Master|Promoted|Demoting)$/.test(word)),
+      tokens.includes('FAILED'),
+    ]
     const { byNode } = this.status
     if (
       byNode.size > 0 &&
@@ -299,15 +268,7 @@ const remarked: readonly (readonly [RegExp, Readonly<Record<string, string>>])[]
   [/maintenance/, { maintenance: 'true' }],
 ]
 
-/** The nodes among words such as `Started node1 (1) guest@host (disabled)`. */
-function namesIn(words = ''): string[] {
-  return words
-    .replace(/\([^()]*\)|@\S*/g, '')
-    .split(/[ [\]]/)
-    .filter(word => identifier.test(word) && !state.test(word))
-}
-
-/** `1m30s` */
+/** Parses an interval such as `1m30s`. */
 function msIn(text: string): number {
   return (text.match(/\d{1,9}[a-z]+/g) ?? []).reduce((sum, one) => sum + (readMs(one) ?? 0), 0)
 }
