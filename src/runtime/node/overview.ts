@@ -5,7 +5,7 @@ import type { FencingEvent } from '../resources/fence-history.ts'
 import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../resources/status.ts'
 
 type Tone = 'good' | 'warning' | 'bad' | 'quiet'
-/** Always shown as text. */
+/** A cell is always rendered as text, never as HTML. */
 type Cell = string | { readonly text: string; readonly tone: Tone }
 
 interface Table {
@@ -14,7 +14,7 @@ interface Table {
   readonly rows: readonly (readonly Cell[])[]
 }
 
-/** All that the status page shows. Its script knows nothing of clusters. */
+/** The contents of the status page. Its script only renders them. */
 export interface Overview {
   readonly title: string
   readonly summary: readonly Cell[]
@@ -31,7 +31,7 @@ export interface LoggedEvent {
 export interface Observed {
   readonly status: Status
   readonly nameOf: (id: NodeId) => string
-  /** Of the nodelist. */
+  /** The addresses in the nodelist. */
   readonly addresses: ReadonlyMap<NodeId, string>
   /** Absent on a node without a CIB. */
   readonly resources: ResourcesStatus | undefined
@@ -96,8 +96,13 @@ function ringTable({ status, nameOf, addresses }: Observed): Table {
 }
 
 const nodeTones: Readonly<Record<NodeStatus['is'], Tone>> = {
-  ...{ online: 'good', standby: 'warning', maintenance: 'warning', leaving: 'warning' },
-  ...{ pending: 'warning', offline: 'bad', unclean: 'bad' },
+  online: 'good',
+  standby: 'warning',
+  maintenance: 'warning',
+  leaving: 'warning',
+  pending: 'warning',
+  offline: 'bad',
+  unclean: 'bad',
 }
 
 function nodeRow({ name, is, attributes }: NodeStatus): Cell[] {

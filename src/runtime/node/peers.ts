@@ -7,23 +7,29 @@ import type { Member } from '../resources/cluster.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { Listing as Satellites } from '../satellites/listing.ts'
 
+export interface PeerOptions {
+  /** The names of the nodes. A node without one is shown by its address. */
+  readonly names?: ReadonlyMap<NodeId, string>
+}
+
 /** The nodelist of a corosync.conf. */
 export interface Nodes {
   readonly listing: Listing
-  /** On the first link. */
+  /** The addresses on the first link. */
   readonly addresses: ReadonlyMap<NodeId, string>
   readonly names: ReadonlyMap<NodeId, string>
   readonly members: readonly Member[]
-  /** For a node that was started with satellites. */
+  /** Present if the node was started with satellites. */
   readonly satellites?: Satellites
 }
 
-/** Whom a running node speaks with: those who are listed or, if it runs resources, those whom the machine `Nodelist` names. */
+/** The peers of a running node: those in the nodelist or, if it runs resources, those that the machine `Nodelist` selects. */
 export interface Peers extends Listener {
   readonly relist: (nodes: Nodes) => void
   readonly addresses: () => Nodes['addresses']
   readonly names: () => Nodes['names']
   readonly members: () => readonly Member[]
+  readonly nameOf: (id: NodeId) => string
 }
 
 export function createPeers(first: Omit<Nodes, 'listing'>, transport: Transport, host: Host): Peers {
@@ -40,7 +46,7 @@ export function createPeers(first: Omit<Nodes, 'listing'>, transport: Transport,
   function relist(nodes: Nodes): void {
     const { listing } = nodes
     const before = setOf(addresses.keys())
-    // A delisted node that is still spoken with keeps its address, also where it is listed again.
+    // A removed node that is still a peer keeps its address, even if it is listed again.
     const kept = [...addresses].filter(([id]) => !listed.has(id))
     addresses = new Map([...addresses, ...nodes.addresses, ...kept])
     names = new Map([...names, ...nodes.names])
@@ -56,5 +62,6 @@ export function createPeers(first: Omit<Nodes, 'listing'>, transport: Transport,
     addresses: () => addresses,
     names: () => names,
     members: () => members,
+    nameOf: id => names.get(id) ?? addresses.get(id) ?? members.find(one => one.id === id)?.name ?? '',
   }
 }

@@ -7,7 +7,9 @@ const ringOnly: Observed = {
   status: { node: 1, incarnation: 0, uptime: 1, counters: {}, ring: '1.5', members: [1], quorate: false },
   nameOf: id => `n${id}`,
   addresses: new Map([1, 2].map(id => [id, `10.0.0.${id}`])),
-  ...{ resources: undefined, fencings: [], events: [] },
+  resources: undefined,
+  fencings: [],
+  events: [],
 }
 
 test('a node without a CIB shows its ring, and no empty table', () => {

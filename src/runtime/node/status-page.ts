@@ -1,16 +1,56 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
+import type { Node } from '../../core/stack.ts'
 import { masked } from '../../formats/cib/secrets.ts'
 import { packageRoot } from '../../specs/project.ts'
-import type { Documents } from '../control/metrics-server.ts'
-import type { Log } from '../daemon/daemon.ts'
+import { type Documents, type Listen, openMetrics } from '../control/metrics-server.ts'
+import type { Status } from '../control/narrate.ts'
+import type { Assembly, Log } from '../daemon/daemon.ts'
 import type { Clock } from '../host/clock.ts'
-import type { LoggedEvent, Overview } from './overview.ts'
+import type { Host } from '../host/host.ts'
+import { fenceHistoryOf } from '../resources/fence-history.ts'
+import { resourcesStatus } from '../resources/status.ts'
+import { type LoggedEvent, type Overview, overviewOf } from './overview.ts'
+import type { Peers } from './peers.ts'
+
+export interface StatusPageOptions {
+  /** The address at which the metrics and the status page are served. */
+  readonly metrics?: Listen
+}
+
+interface Sources {
+  readonly node: Node
+  readonly host: Host
+  readonly peers: Peers
+  readonly events: readonly LoggedEvent[]
+}
 
 const mostEvents = 100
 const longestEvent = 500
-/** What agents print is not for whoever can reach the page. */
-const unshown = ['agent', 'alert']
+/** The output of agents is hidden, because the page has no authentication. */
+const hiddenEvents = ['agent', 'alert']
+
+/** Serves the metrics and the status page. `sources` returns nothing while the node is starting. */
+export function openStatusPage(
+  listen: Listen,
+  daemon: Assembly,
+  sources: () => Sources | undefined,
+): ReturnType<typeof openMetrics> {
+  function overview(): Overview | undefined {
+    const found = sources()
+    if (!found) return undefined
+    const { node, host, peers, events } = found
+    return overviewOf({
+      status: daemon.status() as Status,
+      nameOf: id => peers.names().get(id) ?? `node ${id}`,
+      addresses: peers.addresses(),
+      resources: resourcesStatus(node, host.state()),
+      fencings: fenceHistoryOf(node, host.state()),
+      events,
+    })
+  }
+  return openMetrics(listen, () => sources() && daemon.metrics(), statusPage(overview))
+}
 
 /** The read-only page. Its script polls, so that a browser holds no connection. */
 export function statusPage(overview: () => Overview | undefined): Documents {
@@ -26,13 +66,13 @@ export function statusPage(overview: () => Overview | undefined): Documents {
   }
 }
 
-/** Read at once: an upgrade may replace the file under a running node. */
+/** Reads the file at startup, because an upgrade may replace it while the node runs. */
 function asset(name: string, type: string): Documents[string] {
   const text = readFileSync(path.join(packageRoot(), 'src/report/viewer', name), 'utf8')
   return { type, body: () => text }
 }
 
-/** A log that also remembers its last lines, the oldest first. */
+/** Wraps a log so that it also keeps its latest lines, the oldest first. */
 export function recentEvents(
   log: Log,
   clock: Clock,
@@ -42,7 +82,7 @@ export function recentEvents(
     events: () => events,
     log: (event, text) => {
       log(event, text)
-      if (unshown.includes(event)) return
+      if (hiddenEvents.includes(event)) return
       events.push({ at: clock.wall(), text: masked(text).slice(0, longestEvent) })
       if (events.length > mostEvents) events.shift()
     },

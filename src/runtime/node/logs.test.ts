@@ -13,8 +13,7 @@ import { fencing } from '../resources/fencing.ts'
 import type { Surroundings } from '../resources/surroundings.ts'
 import { cib, clusterIn, job, meta, trial } from '../resources/testing/cib.ts'
 import { endedText } from '../resources/words.ts'
-import { decisionLog } from './decisions.ts'
-import { memberLog } from './member-log.ts'
+import { decisionLog, memberLog } from './logs.ts'
 
 const device = '<primitive id="power" class="stonith" type="fence_test"/>'
 const cluster = clusterIn(cib(device + trial('web', meta({ 'migration-threshold': '1' }))))

@@ -1,0 +1,39 @@
+import type { Planned } from '../../../gen/cluster.ts'
+import type { NodeId } from '../../core/machine.ts'
+import type { Log } from '../daemon/daemon.ts'
+import type { Listener } from '../groups/listeners.ts'
+import { decisionLines } from '../resources/decision-lines.ts'
+
+/** Logs the actions of each transition and their reasons. Every node computes the transitions, so every log has them. */
+export function decisionLog(log: Log): Listener {
+  let before: ReadonlySet<string> = new Set()
+  function planned(signal: Planned): void {
+    try {
+      const lines = decisionLines(signal)
+      // The rest of an interrupted transition is planned again, and is not logged twice.
+      for (const line of lines) if (!before.has(line)) log('decision', line)
+      before = new Set(lines)
+    } catch (error) {
+      // An exception would halt the node, and get it fenced.
+      log('decision', `cannot describe the transition: ${(error as Error).message}`)
+    }
+  }
+  return { hears: kind => (kind === 'Planned' ? signal => planned(signal as Planned) : undefined) }
+}
+
+/** Logs the nodes that join and leave, by the same names as the messages on resources and fencing. */
+export function memberLog(nameOf: (id: NodeId) => string, log: Log): Listener {
+  let before: readonly NodeId[] = []
+  function formed(members: readonly NodeId[]): void {
+    const report = (id: NodeId, change: string): void => log('member', `${nameOf(id)} (node ${id}) ${change}`)
+    for (const id of before) if (!members.includes(id)) report(id, 'has left')
+    for (const id of members) if (!before.includes(id)) report(id, 'has joined')
+    before = members
+  }
+  return {
+    hears: kind =>
+      kind === 'Regular'
+        ? signal => formed([...(signal as unknown as { members: Iterable<NodeId> }).members])
+        : undefined,
+  }
+}

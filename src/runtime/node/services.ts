@@ -1,0 +1,168 @@
+/* The services of a ring node. Each declares the options that it reads, and yields nothing if they switch it off. */
+
+import type { NodeId } from '../../core/machine.ts'
+import type { Node } from '../../core/stack.ts'
+import { metricsText } from '../control/metrics.ts'
+import { narrator, type Status } from '../control/narrate.ts'
+import { type Configuration, type Reloader, reloader } from '../control/reload.ts'
+import { createTally } from '../control/tally.ts'
+import { cfgService } from '../daemon/cfg.ts'
+import type { Assembly, ServedHost } from '../daemon/daemon.ts'
+import { groupService, leaveService, quorumService, viewService } from '../daemon/ring-services.ts'
+import type { Service } from '../daemon/service.ts'
+import { shutdownRequests } from '../daemon/shutdown-requests.ts'
+import { createGroups } from '../groups/groups.ts'
+import { createQuorum } from '../groups/quorum.ts'
+import { quorumStatus, type ShownRing } from '../groups/quorum-info.ts'
+import { createViews } from '../groups/views.ts'
+import type { RingContext } from '../ipc/library.ts'
+import { withTools } from '../pacemaker-tools/service.ts'
+import type { Member } from '../resources/cluster.ts'
+import { resourceMetrics } from '../resources/metrics.ts'
+import { whyNotUnlisted } from '../resources/remote/nodes.ts'
+import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
+import type { WatchdogDevice } from '../resources/watchdog/device.ts'
+import { watchdogService } from '../resources/watchdog/service.ts'
+import type { Transport } from '../ring/udp.ts'
+import { nodeLists } from '../satellites/listing.ts'
+import type { ParentService } from '../satellites/parenthood.ts'
+import { steeringService } from '../satellites/steering.ts'
+import { decisionLog, memberLog } from './logs.ts'
+import type { Nodes, Peers } from './peers.ts'
+
+interface NodeParts {
+  readonly node: Node
+  readonly daemon: Assembly
+  readonly host: ServedHost
+  readonly transport: Transport
+  readonly peers: Peers
+  readonly parent: ParentService | undefined
+}
+
+/** The parts of a running node that its services share. */
+interface RingNode extends NodeParts, Pick<RingContext, 'quorum' | 'votes'> {
+  readonly reloads: Reloader | undefined
+}
+
+export type NodeService<Options = unknown> = (ring: RingNode, options: Options) => readonly Service[]
+
+export function ringNode(parts: NodeParts, { watchdog, configuration }: WatchdogOptions & ReloadOptions): RingNode {
+  const { node, daemon, host, transport, peers, parent } = parts
+  const votes = (shown: ShownRing = 'decided') => quorumStatus(node, host.state(), shown, peers.nameOf)
+  const fixedVotes = watchdog && '--watchdog requires equal votes'
+  const { clock } = daemon.system
+  const quorum = createQuorum({ node, clock, hear: host.hear, tell: daemon.tell, status: votes, fixedVotes })
+  const reloads =
+    configuration &&
+    reloader({
+      configuration,
+      transport,
+      configure: host.configure,
+      command: quorum.command,
+      objection: next => whyNotUnlisted(node, host.state(), next.satellites?.file, parent?.listing().file),
+      relist: nodes => {
+        peers.relist(nodes)
+        if (nodes.satellites) parent?.relist(nodes.satellites)
+      },
+      log: daemon.log,
+    })
+  return { ...parts, quorum, votes, reloads }
+}
+
+export const identity: NodeService = ({ node, daemon, host: { incarnation } }) => {
+  const { clock } = daemon.system
+  const began = clock.now()
+  return [{ status: () => ({ node: node.self, incarnation, uptime: Math.round(clock.now() - began) }) }]
+}
+
+export interface ReloadOptions {
+  /** The corosync.conf that the node reloads. */
+  readonly configuration?: Configuration<Nodes>
+}
+
+export const configuration: NodeService = ({ node, daemon, parent, reloads }) => {
+  if (!reloads) return []
+  const { reload, source } = reloads
+  const requests: Service['requests'] = {
+    nodes: () => nodeLists(source().conf.nodes, (daemon.status() as Status).members ?? [], parent?.listing()),
+    cmap: async ({ prefix }) => {
+      const { keysAnswer, keysOfFile } = await import('../ipc/cmap/json.ts')
+      return keysAnswer(keysOfFile(source(), node.self), prefix)
+    },
+  }
+  return [{ reload, requests }]
+}
+
+export const cfg: NodeService<ResourceOptions> = ({ daemon, host: { hear }, transport }, { members }) => [
+  cfgService({ daemon, hear, activateKey: () => transport.knet?.activateKey(), runsResources: members !== undefined }),
+  shutdownRequests(hear, daemon.tell),
+]
+
+export interface WatchdogOptions {
+  /** The device for a stack with the machine `Watchdog`. */
+  readonly watchdog?: WatchdogDevice
+}
+
+export const watchdog: NodeService<WatchdogOptions> = ({ daemon, host }, { watchdog }) =>
+  watchdog ? [watchdogService(watchdog, host, daemon.log)] : []
+
+export const leave: NodeService = ({ daemon, host }) => [leaveService(host, daemon.system.clock)]
+
+export const satellites: NodeService = ({ daemon, host, peers, parent, reloads }) => {
+  if (!parent) return []
+  const nameOf = (id: NodeId) => peers.names().get(id) ?? parent.listing().file.satellites.get(id)?.name
+  return [parent.service(() => reloads?.source().conf.nodes ?? []), steeringService(host.hear, daemon.log, nameOf)]
+}
+
+export const groups: NodeService = ({ node, daemon: { tell, deliver }, host: { hear } }) => [
+  groupService(createGroups({ hear, tell, deliver })),
+  viewService(createViews({ node, hear, tell })),
+]
+
+export const quorum: NodeService = ring => [quorumService(ring.quorum)]
+
+export const metrics: NodeService = ({ node, daemon, transport, peers, votes }) => {
+  const tally = createTally()
+  const metrics = () =>
+    metricsText({
+      status: daemon.status() as Status,
+      quorum: votes(),
+      tally: tally.counts(),
+      address: peers.addresses().get(node.self) ?? '',
+      up: transport.up(),
+    })
+  return [{ ...tally, metrics }]
+}
+
+export const ringStatus: NodeService = ({ node, daemon, host }) => {
+  const { hears, status } = narrator(node, ({ event, text }) => daemon.log(event, text))
+  return [{ hears, status: () => status(host.state()) }]
+}
+
+export interface ResourceOptions extends ResourceServiceOptions {
+  /** All nodes of the ring, by their names in the CIB. Without them, the node runs no resources. */
+  readonly members?: readonly Member[]
+}
+
+export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers }, options) => {
+  if (!options.members) return []
+  const controller = resourceService(daemon, host, options, peers.members, withTools)
+  return [memberLog(peers.nameOf, daemon.log), decisionLog(daemon.log), controller, peers, resourceMetrics(host)]
+}
+
+export interface IpcOptions {
+  /** Serves corosync's client libraries. It requires `configuration`. */
+  readonly ipc?: boolean
+}
+
+/** Adds its services to the host itself, after all others. */
+export async function serveIpc({ daemon, host, transport, peers, quorum, votes, reloads }: RingNode): Promise<void> {
+  if (!reloads) return
+  const { serveCorosyncIpc } = await import('../ipc/service.ts')
+  const conf = () => reloads.source().conf
+  await serveCorosyncIpc({
+    daemon,
+    host,
+    ring: { quorum, votes, reloads, conf, addresses: peers.addresses, transport },
+  })
+}
