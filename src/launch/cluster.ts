@@ -14,49 +14,49 @@ import { answerOf, type NodeProcess, nodeProcess } from './processes.ts'
 
 export interface ClusterOptions {
   readonly conf: CorosyncConf
-  /** Ends with `stop`, or goes on for three seconds after the last act. */
+  /** The fault script. The run ends at `stop`, or three seconds after the last fault. */
   readonly acts: readonly ScriptedFault[]
   readonly seed: number
-  /** Gets the configuration, the faults, and a trace and a state folder for each node. */
+  /** Receives the configuration, the fault script, and a trace and a state folder for each node. */
   readonly folder: string
   readonly cli: string
-  /** More of each node's command line. */
+  /** Further arguments for each node. */
   readonly more?: readonly string[]
   /** The nodes run the resources of this CIB, and start again when they are fenced. */
   readonly cib?: string
   /** Milliseconds that the start of a node may take. */
   readonly startLimit?: number
-  /** What runs beside the nodes, from when they are up to when they are stopped; gives what ends it. */
-  readonly beside?: (nodes: readonly Beside[]) => () => Promise<void>
+  /** Starts clients once the nodes are up. The function that it returns ends them before the nodes stop. */
+  readonly beside?: (nodes: readonly RunningNode[]) => () => Promise<void>
   readonly progress: (line: string) => void
 }
 
-export interface Beside {
+export interface RunningNode {
   readonly id: NodeId
   /** Its control socket. */
   readonly socket: string
 }
 
-/** What a run of a cluster left. */
+/** The result of a run. */
 export interface ClusterRun {
   readonly nodes: readonly { readonly id: NodeId; readonly address: string }[]
   readonly port: number
-  /** Of each node that was up at the end, just before it was stopped. */
+  /** The final status of each node that was up at the end. */
   readonly statuses: readonly Status[]
-  /** What ran where at that time, where the nodes have a CIB. */
+  /** The final placement of the resources, if the nodes have a CIB. */
   readonly resources?: ResourcesStatus
-  /** All nodes are up, in one ring, and of one mind about it. */
+  /** All nodes are up in one ring, and agree on its quorum. */
   readonly settled: boolean
   readonly traces: readonly string[]
-  /** Nodes that ended although nobody asked them to. */
+  /** A message for each unexpected exit of a node. */
   readonly surprises: readonly string[]
   readonly milliseconds: number
 }
 
-/** Resources are stopped before their node is. */
-const longestStops = 30_000
+/** Milliseconds that a node may take to stop if it must stop its resources first. */
+const resourceStopLimit = 30_000
 
-/** Starts every node of a configuration on loopback, does to them what the acts say, and stops them. May reject with a `Timeout`. */
+/** Starts all nodes of a configuration on loopback, injects the faults and stops the nodes. May reject with a `Timeout`. */
 export async function runProcesses(options: ClusterOptions): Promise<ClusterRun> {
   const { folder, progress, acts, more = [] } = options
   const conf = await onLoopback(options.conf)
@@ -66,26 +66,31 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
   writeFileSync(path.join(folder, 'faults.txt'), printFaults(acts))
   const trace = (id: NodeId) => path.join(folder, `node-${id}.jsonl`)
   const home = (id: NodeId) => path.join(folder, `node-${id}`)
-  const cuts: Cuts = { groups: [], oneway: [], told: new Map() }
+  const cuts: Cuts = { groups: [], oneway: [], applied: new Map() }
   const nodes: readonly NodeProcess[] = conf.nodes.map(({ id }) =>
     nodeProcess({
-      ...{ id, config, cli: options.cli, folder: home(id), trace: trace(id), log: progress },
+      id,
+      config,
+      cli: options.cli,
+      folder: home(id),
+      trace: trace(id),
+      log: progress,
       more: [...more, ...(options.cib === undefined ? [] : ['--cib', options.cib])],
       seed: (options.seed * 1000 + id) % 2 ** 31,
       ...(options.startLimit !== undefined && { startLimit: options.startLimit }),
-      ...(options.cib !== undefined && { stopLimit: longestStops, rebooted: () => void cutAgain(id) }),
+      ...(options.cib !== undefined && { stopLimit: resourceStopLimit, rebooted: () => void restoreCuts(id) }),
     }),
   )
   const began = performance.now()
-  const cutAgain = (id: NodeId) => {
-    cuts.told.delete(id)
-    return cutAll({ nodes, cuts, began, progress }, [id])
+  const restoreCuts = (id: NodeId) => {
+    cuts.applied.delete(id)
+    return applyCuts({ nodes, cuts, began, progress }, [id])
   }
   let end: (() => Promise<void>) | undefined
   try {
     await Promise.all(nodes.map(node => node.start()))
     end = options.beside?.(nodes.map(({ id }) => ({ id, socket: controlPath(home(id)) })))
-    await playAll(acts, { nodes, cuts, began, progress })
+    await injectAll(acts, { nodes, cuts, began, progress })
     const statuses = await statusesOf(nodes, cuts)
     const asked = options.cib === undefined ? undefined : nodes.find(node => node.up())
     const resources = (asked && (await answerOf(asked, { do: 'resources' }))) as ResourcesStatus | undefined
@@ -107,113 +112,113 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
   }
 }
 
-/** A busy machine takes longer: whoever can come together again has some seconds more for it. */
-const patience = 10_000
+/** Milliseconds that a fully repaired cluster may take to form its ring, which is slow on a busy machine. */
+const settleTimeout = 10_000
 
 async function statusesOf(nodes: readonly NodeProcess[], cuts: Cuts): Promise<readonly Status[]> {
-  const whole = nodes.every(node => node.up()) && cuts.groups.length + cuts.oneway.length === 0
-  for (const until = performance.now() + patience; ; await sleep(100)) {
+  const healthy = nodes.every(node => node.up()) && cuts.groups.length + cuts.oneway.length === 0
+  for (const until = performance.now() + settleTimeout; ; await sleep(100)) {
     const up = nodes.filter(node => node.up())
     const statuses = (await Promise.all(up.map(node => answerOf(node, { do: 'status' })))) as unknown as Status[]
-    if (!whole || isSettled(statuses, nodes.length) || performance.now() > until) return statuses
+    if (!healthy || isSettled(statuses, nodes.length) || performance.now() > until) return statuses
   }
 }
 
 interface Cuts {
   groups: readonly (readonly NodeId[])[]
   oneway: { from: NodeId; to: NodeId }[]
-  /** What each node was told last. */
-  readonly told: Map<NodeId, string>
+  /** The cuts that were last sent to each node. */
+  readonly applied: Map<NodeId, string>
 }
 
-interface Stage {
+interface RunningCluster {
   readonly nodes: readonly NodeProcess[]
   readonly cuts: Cuts
   readonly began: number
   readonly progress: (line: string) => void
 }
 
-async function playAll(acts: readonly ScriptedFault[], stage: Stage): Promise<void> {
-  const waiting = (until: number) => sleep(Math.max(0, stage.began + until - performance.now()))
-  for (const act of acts) {
-    await waiting(act.at)
-    stage.progress(`${(act.at / 1000).toFixed(1)} s: ${scriptCommand(act)}`)
-    if (act.kind === 'stop') return
-    await play(act, stage)
+async function injectAll(acts: readonly ScriptedFault[], cluster: RunningCluster): Promise<void> {
+  const waiting = (until: number) => sleep(Math.max(0, cluster.began + until - performance.now()))
+  for (const fault of acts) {
+    await waiting(fault.at)
+    cluster.progress(`${(fault.at / 1000).toFixed(1)} s: ${scriptCommand(fault)}`)
+    if (fault.kind === 'stop') return
+    await inject(fault, cluster)
   }
   await waiting((acts.at(-1)?.at ?? 0) + 3000)
 }
 
-async function play(act: ScriptedFault, stage: Stage): Promise<void> {
-  const { cuts } = stage
-  switch (act.kind) {
+async function inject(fault: ScriptedFault, cluster: RunningCluster): Promise<void> {
+  const { cuts } = cluster
+  switch (fault.kind) {
     case 'kill':
-      await Promise.all(chosen(stage, act.nodes).map(node => node.kill()))
+      await Promise.all(chosen(cluster, fault.nodes).map(node => node.kill()))
       return
     case 'start':
-      for (const id of act.nodes) cuts.told.delete(id)
-      await Promise.all(chosen(stage, act.nodes).map(node => node.start()))
-      return cutAll(stage, act.nodes)
+      for (const id of fault.nodes) cuts.applied.delete(id)
+      await Promise.all(chosen(cluster, fault.nodes).map(node => node.start()))
+      return applyCuts(cluster, fault.nodes)
     case 'pause':
-      for (const node of chosen(stage, act.nodes)) node.pause()
+      for (const node of chosen(cluster, fault.nodes)) node.pause()
       return
     case 'resume':
-      for (const node of chosen(stage, act.nodes)) node.resume()
+      for (const node of chosen(cluster, fault.nodes)) node.resume()
       return
     case 'cut':
-      cuts.groups = act.groups
-      return cutAll(stage)
+      cuts.groups = fault.groups
+      return applyCuts(cluster)
     case 'oneway':
-      cuts.oneway.push({ from: act.from, to: act.to })
-      return cutAll(stage)
+      cuts.oneway.push({ from: fault.from, to: fault.to })
+      return applyCuts(cluster)
     case 'heal':
       cuts.groups = []
       cuts.oneway = []
-      return cutAll(stage)
+      return applyCuts(cluster)
     case 'stop':
       return
   }
 }
 
-/** Tells the nodes whom not to hear. A node that is stopped gets to it when it wakes up. */
-async function cutAll({ nodes, cuts }: Stage, only?: readonly NodeId[]): Promise<void> {
+/** Sends each node the peers whose packets it must drop. A paused node applies them when it resumes. */
+async function applyCuts({ nodes, cuts }: RunningCluster, only?: readonly NodeId[]): Promise<void> {
   const block = (id: NodeId) => cuts.groups.findIndex(group => group.includes(id))
-  const told = nodes.filter(node => node.up() && only?.includes(node.id) !== false)
-  const tell = async (node: NodeProcess): Promise<void> => {
+  const targets = nodes.filter(node => node.up() && only?.includes(node.id) !== false)
+  const apply = async (node: NodeProcess): Promise<void> => {
     const others = nodes.map(one => one.id).filter(id => id !== node.id && block(id) !== block(node.id))
-    const unheard = cuts.oneway.filter(one => one.to === node.id).map(one => one.from)
-    const now = others.length + unheard.length === 0 ? '' : `${others} from ${unheard}`
-    const before = cuts.told.get(node.id) ?? ''
-    cuts.told.set(node.id, now)
+    const blocked = cuts.oneway.filter(one => one.to === node.id).map(one => one.from)
+    const now = others.length + blocked.length === 0 ? '' : `${others} from ${blocked}`
+    const before = cuts.applied.get(node.id) ?? ''
+    cuts.applied.set(node.id, now)
     if (now === before) return
     if (before !== '') await node.ask({ do: 'heal' })
     if (others.length > 0) await node.ask({ do: 'cut', nodes: others })
-    if (unheard.length > 0) await node.ask({ do: 'cut', nodes: unheard, direction: 'in' })
+    if (blocked.length > 0) await node.ask({ do: 'cut', nodes: blocked, direction: 'in' })
   }
-  // One that does not answer in time is paused, or about to be found dead; the run goes on.
-  await Promise.all(told.map(node => Promise.race([tell(node).catch(() => undefined), pause(500)])))
+  // A node that does not reply in time is paused or has died. The run continues without its reply.
+  await Promise.all(targets.map(node => Promise.race([apply(node).catch(() => undefined), pause(500)])))
 }
 
 function pause(ms: number): Promise<void> {
   return new Promise(resolve => setTimeout(resolve, ms).unref())
 }
 
-function chosen({ nodes }: Stage, ids: readonly NodeId[]): NodeProcess[] {
+function chosen({ nodes }: RunningCluster, ids: readonly NodeId[]): NodeProcess[] {
   return nodes.filter(node => ids.includes(node.id))
 }
 
 function isSettled(statuses: readonly Status[], nodes: number): boolean {
   const [first] = statuses
-  const alike = (one: Status) =>
+  const agrees = (one: Status) =>
     one.phase === 'Operational' &&
     one.ring === first?.ring &&
     one.quorate === first?.quorate &&
     one.totalVotes === first?.totalVotes &&
     one.members?.length === nodes
-  return statuses.length === nodes && statuses.every(alike)
+  return statuses.length === nodes && statuses.every(agrees)
 }
 
-/** The same cluster on addresses that every Linux machine has, and on a port that nobody uses there. */
+/** Moves a cluster to loopback addresses and a free port. */
 export async function onLoopback(conf: CorosyncConf): Promise<CorosyncConf> {
   const local = conf.nodes.every(({ address }) => isIPv4(address) && address.startsWith('127.'))
   const nodes = conf.nodes.map((node, i) => ({
@@ -227,7 +232,7 @@ export async function onLoopback(conf: CorosyncConf): Promise<CorosyncConf> {
   return { ...conf, nodes, totem: { ...conf.totem, transport: 'udpu', encrypted: false, port } }
 }
 
-/** The wanted port if it is free on all addresses, else another one that is. */
+/** Returns `wanted` if that port is free on all addresses, and otherwise another free port. */
 async function freePort(addresses: readonly string[], wanted: number): Promise<number> {
   for (let port = wanted, tries = 0; tries < 50; tries++, port = 20_000 + ((port * 31 + 7919) % 40_000)) {
     const free = await Promise.all(addresses.map(address => isFree(address, port)))

@@ -123,7 +123,11 @@ describe('a cluster of processes', () => {
     ] as const
     const said: string[] = []
     const ran = await runProcesses({
-      ...{ conf: await confOf(3), acts, seed, folder: path.join(folder, 'three'), cli },
+      conf: await confOf(3),
+      acts,
+      seed,
+      folder: path.join(folder, 'three'),
+      cli,
       progress: line => void said.push(line),
     })
     expect(ran.surprises).toEqual([])
@@ -165,7 +169,13 @@ describe('a sealed cluster', () => {
       writeFileSync(config, printCorosyncConf({ ...plain, totem }))
       const home = path.join(folder, `sealed-${i + 1}`)
       return nodeProcess({
-        ...{ id: i + 1, cli, config, folder: home, trace: `${home}.jsonl`, seed, log: () => undefined },
+        id: i + 1,
+        cli,
+        config,
+        folder: home,
+        trace: `${home}.jsonl`,
+        seed,
+        log: () => undefined,
       })
     }) as [NodeProcess, NodeProcess]
     for (const node of nodes) await node.start()

@@ -5,41 +5,44 @@ import type { Json } from '../trace/values.ts'
 
 export interface ProcessOptions {
   readonly id: NodeId
-  /** What it is; a node of a ring or of booth without it. */
+  /** The command to run. The default, `node`, is a ring node or a booth member. */
   readonly verb?: 'node' | 'satellite'
-  /** What to run with Node: the path of the command line's main file. */
+  /** The path of the command line's main file. */
   readonly cli: string
   readonly config: string
   readonly folder: string
   readonly trace?: string
   readonly seed: number
-  /** More of the command line, such as `--views` and a group. */
+  /** Further arguments, such as `--views` and a group. */
   readonly more?: readonly string[]
-  /** Milliseconds that a start may take, where 30 s are not enough. */
+  /** Milliseconds that a start may take. The default is 30 s. */
   readonly startLimit?: number
-  /** Milliseconds that a stop may take, where 5 s are not enough. */
+  /** Milliseconds that a stop may take. The default is 5 s. */
   readonly stopLimit?: number
-  /** Whoever fences a node ends its process, and it starts again, as a machine does: called when it is up. */
+  /**
+   * With this callback, a process that fencing kills is restarted, like a rebooted machine. It is called once the node is
+   * up.
+   */
   readonly rebooted?: () => void
-  /** Each line that the node logs. */
+  /** Receives each line that the node logs. */
   readonly log: (line: string) => void
 }
 
 /** One node in a process of its own, which may be killed and started again. */
 export interface NodeProcess {
   readonly id: NodeId
-  /** Resolves when the node answers on its control socket; rejects when it ended instead, or after `startLimit`. */
+  /** Resolves when the node untilReady on its control socket; rejects when it ended instead, or after `startLimit`. */
   readonly start: () => Promise<void>
-  /** SIGKILL; resolves when the process is gone. */
+  /** Sends SIGKILL, and resolves when the process has exited. */
   readonly kill: () => Promise<void>
   readonly pause: () => void
   readonly resume: () => void
-  /** SIGTERM: the node leaves in good order. Resolves with its exit code when it is gone, killed after 5 s. */
+  /** Sends SIGTERM, and SIGKILL after `stopLimit`. Resolves with the exit code. */
   readonly stop: () => Promise<number>
   readonly up: () => boolean
   readonly pid: () => number | undefined
   readonly ask: (request: { readonly do: string } & Record<string, Json>) => Promise<Json>
-  /** How often it ended although nobody asked it to. */
+  /** Returns a message for each unexpected exit. */
   readonly surprises: () => readonly string[]
 }
 
@@ -56,27 +59,27 @@ export async function answerOf(node: NodeProcess, request: Parameters<NodeProces
   }
 }
 
-const usualStopLimit = 5_000
-/** What a machine takes to boot, in a trial. */
+const defaultStopLimit = 5_000
+/** Milliseconds from the fencing of a node to its restart. */
 const bootTime = 1_000
 
 export function nodeProcess(options: ProcessOptions): NodeProcess {
   const { id, cli, config, folder, trace, seed, more = [], startLimit = 30_000 } = options
-  const { stopLimit = usualStopLimit, rebooted } = options
+  const { stopLimit = defaultStopLimit, rebooted } = options
   const socket = controlPath(folder)
   const surprises: string[] = []
   let child: ChildProcess | undefined
-  let gone: Promise<number> = Promise.resolve(0)
+  let exited: Promise<number> = Promise.resolve(0)
   let expected = true
-  let lives = 0
+  let incarnations = 0
   /** Killed or stopped on purpose: it stays down until it is started. */
-  let over = false
+  let keepDown = false
 
   function launch(): ChildProcess {
     expected = false
-    const named = ['--config', config, '--id', id, '--state', folder, '--seed', seed + lives++]
+    const named = ['--config', config, '--id', id, '--state', folder, '--seed', seed + incarnations++]
     const args = [options.verb ?? 'node', ...named, ...(trace === undefined ? [] : ['--trace', trace]), ...more]
-    // The channel tells the node when this process is gone, however it ended: it does not stay behind then.
+    // The IPC channel closes when this process exits, for any reason. The node then exits too.
     const made = spawn(process.execPath, [cli, ...args.map(String)], { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
     let rest = ''
     made.stderr?.setEncoding('utf8').on('data', (text: string) => {
@@ -84,7 +87,7 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
       rest = lines.pop() ?? ''
       for (const line of lines) options.log(line)
     })
-    gone = new Promise(resolve => {
+    exited = new Promise(resolve => {
       made.on('error', error => {
         surprises.push(`node ${id} could not be started: ${error.message}`)
         resolve(1)
@@ -99,18 +102,18 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
     return made
   }
 
-  function reboot(tell: () => void): void {
+  function reboot(onUp: () => void): void {
     options.log(`node ${id} was fenced, and starts again`)
-    const before = lives
+    const before = incarnations
     setTimeout(async () => {
-      // Somebody may have started it, or be done with all of them.
-      if (child || lives !== before || over) return
+      // Meanwhile the caller may have started the node, or stopped it for good.
+      if (child || incarnations !== before || keepDown) return
       child = launch()
-      await answers().then(tell, () => undefined)
+      await untilReady().then(onUp, () => undefined)
     }, bootTime)
   }
 
-  async function answers(): Promise<void> {
+  async function untilReady(): Promise<void> {
     const until = performance.now() + startLimit
     while (performance.now() < until) {
       if (!child) throw new Error(surprises.at(-1) ?? `node ${id} exited`)
@@ -128,27 +131,27 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
     id,
     start: async () => {
       if (child) return
-      over = false
+      keepDown = false
       child = launch()
-      await answers()
+      await untilReady()
     },
     kill: async () => {
-      over = true
+      keepDown = true
       expected = true
       child?.kill('SIGKILL')
-      await gone
+      await exited
     },
     pause: () => void child?.kill('SIGSTOP'),
     resume: () => void child?.kill('SIGCONT'),
     stop: async () => {
-      over = true
+      keepDown = true
       if (!child) return 0
       expected = true
       const last = child
       last.kill('SIGCONT')
       last.kill('SIGTERM')
       const late = setTimeout(() => last.kill('SIGKILL'), stopLimit)
-      const code = await gone
+      const code = await exited
       clearTimeout(late)
       return code
     },

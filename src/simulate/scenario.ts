@@ -12,7 +12,7 @@ export type ScenarioResult =
   | { readonly ok: false; readonly title: string; readonly failure: ScenarioFailure }
 
 /** The act that failed. `values` are the fields that a failed `expect` read. */
-export interface ScenarioFailure {
+interface ScenarioFailure {
   readonly file: string
   readonly line: number
   readonly column: number

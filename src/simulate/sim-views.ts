@@ -17,7 +17,7 @@ export interface Membership {
   readonly pass: () => void
 }
 
-export interface MembershipOptions {
+interface MembershipOptions {
   readonly signals: ViewSignals
   /** Ascending. */
   readonly nodes: readonly NodeId[]

@@ -21,7 +21,10 @@ function served() {
   const doing = (what: string) => () => void done.push(what)
   const system = { ...realSystem, clock: { ...realSystem.clock, soon: (run: () => void) => run() } }
   const daemon = {
-    ...{ system, leave: doing('leave'), kill: doing('kill'), log: () => undefined },
+    system,
+    leave: doing('leave'),
+    kill: doing('kill'),
+    log: () => undefined,
     reload: () => new Promise<undefined>(resolve => setImmediate(() => resolve(doing('reload')()))),
   }
   const service = cfgService({ daemon, hear: () => true, activateKey: doing('key'), runsResources: true })

@@ -5,7 +5,7 @@ import type { Listener } from '../groups/listeners.ts'
 import type { Host } from '../host/host.ts'
 import type { Assembly } from './daemon.ts'
 
-export interface CfgParts {
+interface CfgParts {
   readonly daemon: Pick<Assembly, 'reload' | 'leave' | 'kill' | 'log' | 'system'>
   readonly hear: Host['hear']
   /** Encrypts with the key or cipher that the last reload read. */
@@ -13,11 +13,11 @@ export interface CfgParts {
   readonly runsResources: boolean
 }
 
-/** Does what the machine `Cfg` orders, for `corosync-cfgtool` on any member. */
+/** Carries out the orders of the machine `Cfg`, which `corosync-cfgtool` may cause on any member. */
 export function cfgService({ daemon, hear, activateKey, runsResources }: CfgParts): Listener {
   const { log } = daemon
   const { soon } = daemon.system.clock
-  // One after the other: a key is read before it is used.
+  // Reloads and key changes run in sequence, so that a key is read before it is used.
   let last: Promise<unknown> = Promise.resolve()
 
   async function reload({ from, client }: ReloadOrdered): Promise<void> {
@@ -33,7 +33,7 @@ export function cfgService({ daemon, hear, activateKey, runsResources }: CfgPart
     soon(daemon.kill)
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const handlers: Readonly<Record<string, (signal: Named) => void>> = {
     ReloadOrdered: signal => {
       last = last.then(() => reload(signal as ReloadOrdered))
     },
@@ -49,5 +49,5 @@ export function cfgService({ daemon, hear, activateKey, runsResources }: CfgPart
       log('shutdown', `shutdown vetoed by clients of libcfg: ${refused} refused, ${silent} did not reply in time`)
     },
   }
-  return { hears: kind => hearers[kind] }
+  return { hears: kind => handlers[kind] }
 }

@@ -16,20 +16,20 @@ export type Log = (event: string, text: string) => void
 export type Exit = 'stopped' | 'halted' | 'killed'
 
 export interface DaemonOptions {
-  /** Holds the durable state and, unless `control` says otherwise, the control socket. One folder for one daemon. */
+  /** The folder for the persistent state and, by default, the control socket. Each daemon needs its own. */
   readonly folder: string
   readonly control?: string
   readonly trace?: string
-  /** The trace has each CIB in clear, too. */
+  /** Records CIBs in the trace without hiding their secrets. */
   readonly traceSecrets?: boolean
-  /** In bytes, of the trace and its rotated file together. */
+  /** The limit in bytes on the trace and its rotated file together. */
   readonly traceLimit?: number | undefined
-  /** For the ranged timers. */
+  /** Seeds the ranged timers. */
   readonly seed: number
   readonly log: Log
-  /** Without it, the real one. */
+  /** The real operating system by default. */
   readonly system?: System
-  /** One more service for each host, the first to take its signals. */
+  /** Creates an extra service for each host, which receives signals before all others. */
   readonly observer?: (host: Host) => Service
 }
 
@@ -37,28 +37,28 @@ export interface DaemonOptions {
 export interface Daemon {
   readonly status: () => object
   readonly metrics: () => string
-  /** Resolves with the reason if nothing has changed. */
+  /** Reloads the configuration. Resolves with the reason if the reload was refused. */
   readonly reload: () => Promise<string | undefined>
   /** Shuts the services down, closes everything, and resolves `ended`. */
   readonly stop: () => void
   readonly ended: Promise<Exit>
 }
 
-export interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<StoreOptions, 'files'> {
-  /** These three are for a daemon with several hosts. */
+interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<StoreOptions, 'files'> {
+  /** A daemon with several hosts gives each its own name, folder and trace. */
   readonly name?: string
   readonly folder?: string
   readonly trace?: string
 }
 
 export interface ServedHost extends Host {
-  /** How often it was started before. */
+  /** The number of earlier process starts. */
   readonly incarnation: number
   /** Adds services that take the signals of this host. */
   readonly serve: (services: readonly Service[]) => void
 }
 
-/** A daemon while it is put together. */
+/** The interface through which hosts and services are added to a starting daemon. */
 export interface Assembly extends Daemon, Pick<Control, 'tell' | 'deliver'> {
   readonly system: System
   readonly log: Log
@@ -103,7 +103,7 @@ export async function startDaemon(
       return error === undefined ? { done: true } : { error }
     },
     stop: () => {
-      // The answer leaves first.
+      // The reply is sent before the daemon stops.
       system.clock.soon(daemon.stop)
       return { done: true }
     },
@@ -149,7 +149,7 @@ export async function startDaemon(
   }
 
   system.files.makeFolder(folder)
-  // The control socket comes first: it tells whether this daemon runs already, before its state is touched.
+  // The control socket is opened first. That detects a running daemon before its state is touched.
   const control = await system.openControl(options.control ?? controlPath(folder), {
     answer,
     gone: client => {
@@ -194,7 +194,12 @@ function openHost(
   const { kept, save } = openStore(options.folder, node.stack, node.self, { ...options, files })
   const observers: ((step: NodeStep) => void)[] = []
   const ports: Ports = {
-    ...{ now: clock.now, after: clock.after, send, ...(multicast && { multicast }), save, record: trace?.record },
+    now: clock.now,
+    after: clock.after,
+    send,
+    ...(multicast && { multicast }),
+    save,
+    record: trace?.record,
     rotate: trace?.rotate,
     traceTime: () => performance.timeOrigin + performance.now(),
     choose: random(options.seed).between,

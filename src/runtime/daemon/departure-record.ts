@@ -4,7 +4,7 @@ import type { Shutdown } from '../../../gen/ticket/cib-writer.ts'
 import { rec } from '../../core/value.ts'
 import type { System } from './system.ts'
 
-/** In a node's state folder, from its clean shutdown until its next start. */
+/** The file exists in a node's state folder from its clean shutdown until its next start. */
 export const departureFile = 'departure.json'
 
 const largestRecord = 2 ** 20
@@ -14,7 +14,7 @@ export function printDeparture({ activeHere, activeElsewhere, lastNode }: Depart
   return `${JSON.stringify(record)}\n`
 }
 
-/** What the record in this folder says about a ticket; `null` if there is none, or it is damaged. */
+/** Reads a ticket's entry from the record in this folder. Returns `null` if the record is missing or damaged. */
 export function readShutdown(
   folder: string,
   ticket: string,

@@ -34,7 +34,7 @@ const leaveTimeout = 1_000
 export function leaveService(host: Host, clock: Clock): Service {
   let left: (() => void) | undefined
   return {
-    // What this very step sends goes out first.
+    // The messages of this step are sent before the shutdown continues.
     hears: kind => (kind === 'Leave' ? () => left && clock.soon(left) : undefined),
     shutdown: () => {
       const leaving = new Promise<void>(resolve => (left = resolve))

@@ -7,11 +7,11 @@ type Verb = Request['do']
 type Handler<V extends Verb> = (request: Extract<Request, { readonly do: V }>, client: number) => Json | Promise<Json>
 export type Handlers = { readonly [V in Verb]?: Handler<V> }
 
-/** One job of a daemon, between the machines of the spec and the outside. It makes no protocol decision. */
+/** One function of a daemon, which connects the spec's machines to the outside. It makes no protocol decision. */
 export interface Service {
-  /** The signals that it takes from its host. */
+  /** Returns the handler for a signal of its host, if the service consumes that signal. */
   readonly hears?: Listener['hears']
-  /** Each step of its host, after the signals. */
+  /** Called for each step of its host, after the handlers of the signals. */
   readonly observe?: (step: NodeStep) => void
   /** The requests on the control socket that it answers. */
   readonly requests?: Handlers
@@ -21,11 +21,11 @@ export interface Service {
   readonly status?: () => object | undefined
   /** Its lines for Prometheus. */
   readonly metrics?: () => string
-  /** Resolves with the reason if nothing has changed. */
+  /** Reloads the configuration. Resolves with the reason if the reload was refused. */
   readonly reload?: () => Promise<string | undefined>
-  /** An orderly stop, last service first, while the hosts still run. `hurried` resolves at a second request to stop. */
+  /** Stops cleanly while the hosts still run, the last service first. `hurried` resolves at a second request to stop. */
   readonly shutdown?: (hurried: Promise<void>) => Promise<unknown> | undefined
-  /** Releases what it holds, after the last step of the hosts; also after a halt or a failed start. */
+  /** Releases its resources after the last step of the hosts, and also after a halt or a failed start. */
   readonly close?: () => unknown
 }
 

@@ -19,7 +19,7 @@ const refusals: Readonly<Record<string, string>> = {
   NothingProposed: 'no shutdown is being decided',
 }
 
-/** libcfg's shutdown for clients of the control socket. They and libcfg's clients can veto each other. */
+/** Offers libcfg's shutdown protocol on the control socket. Its clients and those of libcfg can veto each other's requests. */
 export function shutdownRequests(hear: Host['hear'], tell: Assembly['tell']): Service {
   const clients = new Map<number, { respond?: (answer: Json) => void }>()
 
@@ -30,7 +30,7 @@ export function shutdownRequests(hear: Host['hear'], tell: Assembly['tell']): Se
     })
   }
 
-  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+  const handlers: Readonly<Record<string, (signal: Named) => void>> = {
     CfgAnswered: signal => {
       const { client, result } = signal as CfgAnswered
       clients.get(client)?.respond?.(result === 'CfgOk' ? { done: true } : { error: refusals[result] ?? result })
@@ -41,7 +41,7 @@ export function shutdownRequests(hear: Host['hear'], tell: Assembly['tell']): Se
     },
   }
   return {
-    hears: kind => hearers[kind],
+    hears: kind => handlers[kind],
     requests: {
       shutdown: ({ mode = 'vetoable' }, client) => ask(client, 'AskShutdown', { mode: modes[mode], timeout }),
       'shutdown-reply': ({ agrees }, client) => ask(client, 'ReplyToShutdown', { agrees }),

@@ -5,7 +5,7 @@ import { type Files, realFiles } from '../host/files.ts'
 import type { OpenLinks } from '../ring/tls/links.ts'
 import { openUdp } from '../ring/udp.ts'
 
-/** What a daemon asks of its operating system. The simulation has another, and changes nothing else. */
+/** A daemon's interface to the operating system. The cluster simulation replaces it. */
 export interface System {
   readonly clock: Clock
   readonly files: Files
@@ -14,7 +14,7 @@ export interface System {
   readonly openControl: typeof openControl
   /** A request to the control socket of another daemon on this machine. */
   readonly ask: typeof ask
-  /** Changes at each boot of the machine. It is empty where the system does not say. */
+  /** Identifies the current boot of the machine. It is empty if the system provides no such id. */
   readonly bootId: () => string
 }
 

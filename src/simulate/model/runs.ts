@@ -8,7 +8,7 @@ import type { BriefViolation } from './property-checker.ts'
 import { Run } from './run.ts'
 import { tick } from './ticks.ts'
 
-export interface RunResult {
+interface RunResult {
   readonly seed: number
   /** Milliseconds of simulated time. */
   readonly played: number
