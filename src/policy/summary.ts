@@ -41,7 +41,10 @@ export function changesOf({ work, input }: Decision): readonly Change[] {
     })
 }
 
-/** Classifies the change of a primitive: `Move`, `Recover`, `Stop`, … */
+/**
+ * Classifies the change of a primitive by its required actions: `Move`, `Recover`, `Stop`, … crm_simulate classifies by
+ * roles instead (`stepsOf`). It shows a start into the promoted role as `Promote`, and lists other blocked actions.
+ */
 export function changeOf(work: Work_, id: number): string | undefined {
   const { failed, active, place, managed } = resourceAt(work, id)
   if (!managed) return undefined
