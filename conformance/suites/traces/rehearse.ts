@@ -68,7 +68,7 @@ export function rehearse(
         sim.stop(action.node)
         break
       case 'tell':
-        sim.hear(action.node, action.signal)
+        sim.signal(action.node, action.signal)
         break
       case 'split':
         sim.reach.split(action.groups)

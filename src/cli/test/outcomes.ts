@@ -9,7 +9,7 @@ import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
 import { checkText, count } from '../../report/check-text.ts'
 import { simulationRunsText } from '../../report/simulation-runs-text.ts'
 import { clearProgress, exploreModel, ink } from '../../search/explore-models.ts'
-import { type Drills, drilling } from '../../simulate/drill.ts'
+import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { runScenario } from '../../simulate/scenario.ts'
 import { linkMachines, type Source, specFolder } from '../../specs/load.ts'
 import { basesIn, maxDefaultStates } from '../check/selection.ts'
@@ -76,7 +76,7 @@ async function testBySimulation(model: TModel, program: TProgram): Promise<Outco
   const closed = close(model, program, await linkMachines(program))
   const refused = [...closed.refused, ...whyNotRun(closed), ...whyNotChecked(closed)]
   if (refused.length > 0) return outcome(false, `model ${model.name}`, ...refused)
-  const all = [...drilling(closed, 1, timedRuns, () => false)].at(-1) as Drills
+  const all = [...simulationRuns(closed, 1, timedRuns, () => false)].at(-1) as SimulationRuns
   const expected = model.expect.violated.map(one => one.property)
   const ok = all.found ? expected.includes(all.found.property) : expected.length === 0
   return outcome(

@@ -43,7 +43,7 @@ function ring(ids: readonly number[], fixedVotes?: string) {
     node,
     clock,
     fixedVotes,
-    hear: signal => sim.hear(1, signal),
+    hear: signal => sim.signal(1, signal),
     tell: (_, line) => watched.push(JSON.parse(line)),
     status: which => quorumStatus(node, state(), which, String),
   })
