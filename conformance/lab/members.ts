@@ -11,7 +11,7 @@ import { nsenterArgs } from './namespaces.ts'
 import type { Network } from './network.ts'
 
 /** A node's view of membership and quorum, with the fields of corosync-quorumtool. */
-export interface Seen {
+export interface QuorumView {
   readonly members: readonly number[]
   readonly ring: string
   readonly quorate: boolean
@@ -38,7 +38,7 @@ export interface Member {
   /** Resolves when the process is gone. */
   readonly gone: () => Promise<void>
   /** Queries the node's view; `undefined` if it does not answer. */
-  readonly see: () => Promise<Seen | undefined>
+  readonly see: () => Promise<QuorumView | undefined>
   /** Empty if the node does not answer. */
   readonly linksUp: () => Promise<readonly Link[]>
   /** `expect` sets the expected votes, and `revote` the votes of a node. Both return `false` if votequorum refuses. */
@@ -172,7 +172,7 @@ export class RealMember extends Process implements Member {
     return read(path.join(this.#folder, 'log/corosync.log'))
   }
 
-  async see(): Promise<Seen | undefined> {
+  async see(): Promise<QuorumView | undefined> {
     if (!this.up()) return undefined
     try {
       const args = nsenterArgs(this.child?.pid, 'corosync-quorumtool', '-s')
@@ -258,7 +258,7 @@ export class MusterMember extends Process implements Member {
     this.run('ip', ['netns', 'exec', this.#network.of(node), ...command], path.join(this.#folder, 'output'))
   }
 
-  async see(): Promise<Seen | undefined> {
+  async see(): Promise<QuorumView | undefined> {
     if (!this.up()) return undefined
     try {
       const status = (await ask(this.socket(), { do: 'quorum' }, 1000)) as unknown as QuorumStatus
@@ -330,7 +330,7 @@ export class MusterMember extends Process implements Member {
 }
 
 /** Parses the output of `corosync-quorumtool -s`; `undefined` if the tool could not reach its daemon. */
-function readQuorumtool(text: string): Seen | undefined {
+function readQuorumtool(text: string): QuorumView | undefined {
   const field = (name: string) => new RegExp(`^${name}:[ \\t]+(\\S+)`, 'm').exec(text)?.[1]
   const ring = field('Ring ID')
   if (ring === undefined) return undefined

@@ -41,6 +41,6 @@ export function missingForNamespaces(...programs: readonly string[]): string | u
 }
 
 /** Why this machine cannot run a ring of corosync nodes with these further programs, if it cannot. */
-export function missingHere(...more: readonly string[]): string | undefined {
+export function missingForRing(...more: readonly string[]): string | undefined {
   return missingForNamespaces('corosync', 'corosync-quorumtool', 'unshare', 'nsenter', 'python3', ...more)
 }

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Model } from '../../src/formats/knet/compression.ts'
 import type { Crypto } from '../../src/formats/knet/crypto.ts'
-import { type Member, MusterMember, type MusterOptions, RealMember, type Seen } from './members.ts'
+import { type Member, MusterMember, type MusterOptions, RealMember, type QuorumView } from './members.ts'
 import { Network } from './network.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */
@@ -148,10 +148,10 @@ export class Ring {
    * Waits until the membership of each running node is its partition, and returns the views. Votes are not compared. After the timeout,
    * nodes with another membership are omitted.
    */
-  async parted(): Promise<ReadonlyMap<number, Seen>> {
+  async parted(): Promise<ReadonlyMap<number, QuorumView>> {
     const deadline = Date.now() + timeoutMs
     for (;;) {
-      const seen = new Map<number, Seen>()
+      const seen = new Map<number, QuorumView>()
       for (const group of this.#groups)
         for (const node of group) {
           const one = await this.of(node).see()
@@ -165,7 +165,7 @@ export class Ring {
   }
 
   /** Like `parted`, but also waits until no new ring has formed for `quietMs`. Returns `undefined` after the timeout. */
-  async stable(quietMs: number): Promise<ReadonlyMap<number, Seen> | undefined> {
+  async stable(quietMs: number): Promise<ReadonlyMap<number, QuorumView> | undefined> {
     const deadline = Date.now() + timeoutMs
     for (;;) {
       const before = await this.parted()
@@ -201,7 +201,7 @@ export class Ring {
     const found: string[] = []
     for (const group of this.#groups) {
       const here = group.filter(node => this.of(node).up() && !paused.has(node)).sort((a, b) => a - b)
-      const seen: (Seen | undefined)[] = []
+      const seen: (QuorumView | undefined)[] = []
       for (const node of here) seen.push(await this.of(node).see())
       this.looks += here.length
       const first = seen[0]
@@ -236,7 +236,7 @@ export class Ring {
   }
 }
 
-function text({ ring, quorate, expected, total, quorum }: Seen): string {
+function text({ ring, quorate, expected, total, quorum }: QuorumView): string {
   return `ring ${ring}, ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} votes, quorum ${quorum}`
 }
 

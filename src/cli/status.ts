@@ -1,6 +1,6 @@
 import { printStatus } from '../report/status-text.ts'
 import { ask, controlPath } from '../runtime/control/control.ts'
-import type { Status } from '../runtime/control/narrate.ts'
+import type { Status } from '../runtime/control/event-log.ts'
 import type { MemberStatus } from '../runtime/tickets/member.ts'
 
 interface StatusOptions {

@@ -1,4 +1,4 @@
-import { looksPosted } from './cib/recognise.ts'
+import { looksLikeCibOrText } from './cib/recognise.ts'
 import { textIn } from './input/decoded.ts'
 import { headOf, isPipe } from './input/files.ts'
 
@@ -30,7 +30,7 @@ const inspected = 16_384
 export function isSbd(file: string): boolean {
   if (file === '-' || isPipe(file)) return false
   const head = textIn(headOf(file, inspected))
-  if (/^\s*(?:totem|nodelist)\s*\{/m.test(head) || looksPosted(head.replace(/^\s*#.*/gm, ''))) return false
+  if (/^\s*(?:totem|nodelist)\s*\{/m.test(head) || looksLikeCibOrText(head.replace(/^\s*#.*/gm, ''))) return false
   return /^[ \t]*(?:(?:export )?SBD_[A-Z_]+=|Timeout \(msgwait\))/m.test(head)
 }
 

@@ -1,7 +1,7 @@
 import { type Block, passes, type Rule, type Test } from '../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../core/value.ts'
 import { readDate } from '../formats/cib/dates.ts'
-import { readMs, readScore, readTruth } from '../formats/cib/readings.ts'
+import { readMs, readScore, readBoolean } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
@@ -134,7 +134,7 @@ function conditionOf(document: Document, element: Element, subject: RuleSubject 
 const never = rec({ kind: 'Known', holds: false }) as Rule
 
 export function isTrue(text: string | undefined): boolean {
-  return text !== undefined && readTruth(text) === true
+  return text !== undefined && readBoolean(text) === true
 }
 
 /** Compares dotted versions numerically. The result is negative if `a` is older. */

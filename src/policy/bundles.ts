@@ -1,4 +1,4 @@
-import { readNumber, readTruth } from '../formats/cib/readings.ts'
+import { readNumber, readBoolean } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element } from '../formats/cib/xml.ts'
 import { elementsAt } from './elements.ts'
 import { connection } from './remotes.ts'
@@ -139,7 +139,7 @@ function optionsOf(bundle: Bundle, at: number): string {
   const ports = inside ? [...mappings, `${port}:${port}`] : mappings
   const hosts = addresses.flatMap((one, i) => {
     if (one === undefined) return []
-    const known = readTruth(network['add-host'] ?? '') === false
+    const known = readBoolean(network['add-host'] ?? '') === false
     return known ? ` --hosts-entry=${one}=${id}-${i}` : ` --add-host=${id}-${i}:${one}`
   })
   return [

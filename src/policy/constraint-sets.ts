@@ -1,6 +1,6 @@
 import { type Members, MembersShape, orderedBetween, orderedWithin, together } from '../../gen/policy/sets.ts'
 import { List } from '../core/value.ts'
-import { readScore, readTruth } from '../formats/cib/readings.ts'
+import { readScore, readBoolean } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element } from '../formats/cib/xml.ts'
 import { makes } from './records.ts'
 
@@ -67,7 +67,7 @@ function actionsOf(first: Element, next: Element): Attributes {
 }
 
 function flagOf(set: Element, name: string): boolean | null {
-  return readTruth(set.attributes[name] ?? '')
+  return readBoolean(set.attributes[name] ?? '')
 }
 
 function membersOf(set: Element, sequential: boolean, apart: boolean): Members {

@@ -1,6 +1,6 @@
 import type { Constraint } from '../../gen/policy/cib.ts'
 import { rec } from '../core/value.ts'
-import { readRole, readScore, readTruth } from '../formats/cib/readings.ts'
+import { readRole, readScore, readBoolean } from '../formats/cib/data-types.ts'
 import { readTicketName } from '../formats/cib/ticket-name.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type RuleSubject, ruleOf } from './blocks.ts'
@@ -19,7 +19,7 @@ export interface ResourceResolver {
 
 type Attributes = Element['attributes']
 
-const booleanOf = (text: string | undefined) => (text === undefined ? null : readTruth(text))
+const booleanOf = (text: string | undefined) => (text === undefined ? null : readBoolean(text))
 
 /** Converts all constraints, with resource sets and tags expanded. */
 export function constraintsOf(document: Document, resolver: ResourceResolver): readonly Constraint[] {

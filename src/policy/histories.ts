@@ -1,7 +1,7 @@
 import type { Change, History, Outcome } from '../../gen/policy/cib.ts'
 import { isNegativeProbe } from '../../gen/policy/history.ts'
 import { List } from '../core/value.ts'
-import { readNumber } from '../formats/cib/readings.ts'
+import { readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import type { Compare } from './parameters.ts'
 import { make } from './records.ts'

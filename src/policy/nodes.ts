@@ -1,7 +1,7 @@
 import type { Failures, History, NodeEntry, Promotion } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
-import { readNumber, readScore, readTruth } from '../formats/cib/readings.ts'
+import { readNumber, readScore, readBoolean } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import { blocksOf, utilizationOf } from './blocks.ts'
 import type { Document } from './document.ts'
@@ -191,7 +191,7 @@ export function promotionsOf(attributes: ReadonlyMap<string, string>): List<Prom
 }
 
 function peerOf(document: Document, { attributes }: Element, histories: List<History>) {
-  const member = attributes.in_ccm === undefined ? null : readTruth(attributes.in_ccm)
+  const member = attributes.in_ccm === undefined ? null : readBoolean(attributes.in_ccm)
   const when = readNumber(attributes.in_ccm ?? '')
   const crmd = attributes.crmd?.toLowerCase()
   return make.peer({

@@ -2,7 +2,7 @@ import * as cib from '../../gen/policy/cib.ts'
 import * as values from '../../gen/policy/values.ts'
 import type { RecordShape } from '../core/shape.ts'
 import { type Fields, maker, mapOf, type Rec, type SortedMap } from '../core/value.ts'
-import { readMs, readNumber, readScore, readThousandths, readTruth } from '../formats/cib/readings.ts'
+import { readMs, readNumber, readScore, readThousandths, readBoolean } from '../formats/cib/data-types.ts'
 
 export function makes<T extends Rec>(shape: RecordShape): (fields: Fields<T>) => T {
   return maker<T>(...shape.fields.map(field => field.name))
@@ -35,7 +35,7 @@ const known = new Map<string, values.Value>()
 export function readingOf(text: string): values.Value {
   let value = known.get(text)
   if (!value) {
-    const readings = { truth: readTruth(text), score: readScore(text), ms: readMs(text) }
+    const readings = { truth: readBoolean(text), score: readScore(text), ms: readMs(text) }
     const numbers = { number: readNumber(text), thousandths: readThousandths(text) }
     value = make.value({ text: text.toLowerCase(), ...readings, ...numbers })
     if (known.size > 10_000) known.clear()

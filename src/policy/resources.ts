@@ -1,7 +1,7 @@
 import type { Operation, ResourceEntry } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
-import { readRole } from '../formats/cib/readings.ts'
+import { readRole } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import { blocksOf, utilizationOf } from './blocks.ts'
 import { type Document, resolved } from './document.ts'

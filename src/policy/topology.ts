@@ -2,7 +2,7 @@ import type { Level } from '../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../gen/policy/cib.ts'
 import { merged, nobody } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
-import { readNumber } from '../formats/cib/readings.ts'
+import { readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { matchPattern } from './patterns.ts'
 

@@ -1,4 +1,4 @@
-import { printable } from '../runtime/resources/agents/ended.ts'
+import { printable } from '../runtime/resources/agents/results.ts'
 import type { FailedOperation, NodeStatus, ResourceStatus, ResourcesStatus } from '../runtime/resources/status.ts'
 
 const titles: Readonly<Record<NodeStatus['is'], string>> = {

@@ -1,4 +1,4 @@
-import type { Status } from '../runtime/control/narrate.ts'
+import type { Status } from '../runtime/control/event-log.ts'
 import type { ViewStatus } from '../runtime/groups/view-status.ts'
 import type { LinkStatus } from '../runtime/ring/udp.ts'
 import type { MemberStatus } from '../runtime/tickets/member.ts'

@@ -2,7 +2,7 @@ import type { Named, NodeId } from '../core/machine.ts'
 import type { NodeStep } from '../core/stack.ts'
 import { rec, setOf } from '../core/value.ts'
 import { type RoundRules, round, speak } from '../core/views.ts'
-import { signalOf, signalsLeaving } from '../runtime/host/signals.ts'
+import { signalOf, outputSignals } from '../runtime/host/signals.ts'
 import type { ViewSignals } from '../runtime/model/ring-views.ts'
 
 /** An abstract membership service. Connected nodes share a view, and receive the same multicasts in the same order. */
@@ -70,7 +70,7 @@ export function membership(options: MembershipOptions): Membership {
     },
     gone: node => void views.delete(node),
     emitted: (node, step) => {
-      const signals = signalsLeaving(step)
+      const signals = outputSignals(step)
       if (collected) collected.push(...signals)
       else if (signals.length > 0) waiting.push({ node, signals })
     },

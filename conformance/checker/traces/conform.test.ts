@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { loadSpecs } from '../../../src/specs/load.ts'
 import { usually } from '../../../src/testing/random.ts'
-import { boots, rehearse, stops } from '../../suites/traces/rehearse.ts'
+import { boots, simulateRun, stops } from '../../suites/traces/simulate-run.ts'
 import { conform, type Laws } from './conform.ts'
 import { lawsOf } from './laws.ts'
 
@@ -21,7 +21,7 @@ beforeAll(async () => {
   laws = await lawsOf(program)
   const hash = (name: string) => [...program.modules.values()].flatMap(m => m.machines).find(m => m.name === name)?.hash
   const machineOf = (name: string) => laws.machineOf(name, hash(name) as string) as AnyMachine
-  const lines = rehearse(machineOf, {
+  const lines = simulateRun(machineOf, {
     nodes: 3,
     seed: 7,
     acts: [...boots(0, 1, 2, 3), { at: 2000, kind: 'crash', node: 3 }, ...boots(4000, 3), ...stops(8000, 1, 2, 3)],

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { loadSpecs } from '../../../src/specs/load.ts'
-import { boots, rehearse, stops } from '../../suites/traces/rehearse.ts'
+import { boots, simulateRun, stops } from '../../suites/traces/simulate-run.ts'
 import { conform } from './conform.ts'
 import { lawsOf } from './laws.ts'
 
@@ -15,7 +15,7 @@ it('accepts a cluster of one node', async () => {
   const laws = await lawsOf(program)
   const hash = (name: string) => [...program.modules.values()].flatMap(m => m.machines).find(m => m.name === name)?.hash
   const machineOf = (name: string) => laws.machineOf(name, hash(name) as string) as AnyMachine
-  const lines = rehearse(machineOf, { nodes: 1, seed: 1, acts: [...boots(0, 1), ...stops(900, 1)] })
+  const lines = simulateRun(machineOf, { nodes: 1, seed: 1, acts: [...boots(0, 1), ...stops(900, 1)] })
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-one-'))
   try {
     const file = path.join(folder, 'node-1.jsonl')

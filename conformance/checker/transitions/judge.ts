@@ -2,7 +2,7 @@
  * Checks the transitions in Pacemaker's logs: the policy engine recomputes each from its `pe-input` file, and `compare` finds the
  * differences in the planned actions, the initiated actions and their order.
  */
-import { readNumber } from '../../../src/formats/cib/readings.ts'
+import { readNumber } from '../../../src/formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../src/formats/cib/xml.ts'
 import { inputName } from '../../../src/formats/input/series.ts'
 import type { LoggedTransition, TransitionLog } from '../../../src/logs/transitions.ts'

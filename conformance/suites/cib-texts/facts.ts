@@ -1,4 +1,4 @@
-import { readMs, readRole, readScore, readTruth } from '../../../src/formats/cib/readings.ts'
+import { readMs, readRole, readScore, readBoolean } from '../../../src/formats/cib/data-types.ts'
 import { type Element, within } from '../../../src/formats/cib/xml.ts'
 
 const resources = /^(?:primitive|group|clone|master|bundle|template)$/
@@ -51,6 +51,6 @@ function normalised(key: string, value: string): unknown {
   if (key.endsWith('role')) return readRole(value)
   if (key === 'score') return readScore(value)
   if (key === 'interval' || key === 'timeout') return readMs(value)
-  if (/^(?:enabled|symmetrical|sequential|require-all)$/.test(key)) return readTruth(value)
+  if (/^(?:enabled|symmetrical|sequential|require-all)$/.test(key)) return readBoolean(value)
   return key === 'kind' ? value.toLowerCase() : value
 }

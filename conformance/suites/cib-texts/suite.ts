@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
-import { readPosted } from '../../../src/formats/cib/read-posted.ts'
+import { readCibOrText } from '../../../src/formats/cib/read-cib-or-text.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { factsOf } from './facts.ts'
 
@@ -36,7 +36,7 @@ export async function cibTexts({ corpus }: SuiteOptions): Promise<SuiteResult> {
 const assumed = /assumed-fencing|type=unknown|op\(interval=(?:60|59)000 name=monitor|name=interleave/
 
 function compare(file: string): { readonly looks: number; readonly lines: readonly string[] } {
-  const text = readPosted(readFileSync(file, 'utf8'), file)
+  const text = readCibOrText(readFileSync(file, 'utf8'), file)
   const xml = readCib(readFileSync(file.replace(/\w+$/, 'xml'), 'utf8'), file)
   if (!text.root || !xml.root) return { looks: 0, lines: ['cannot be read'] }
   const [ours, theirs] = [factsOf(text.root), factsOf(xml.root)]

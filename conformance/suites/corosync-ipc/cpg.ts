@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { connectGroup } from '../../../src/client/index.ts'
 import { ask } from '../../../src/runtime/control/control.ts'
-import type { Status } from '../../../src/runtime/control/narrate.ts'
+import type { Status } from '../../../src/runtime/control/event-log.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { Twins } from './compare.ts'
 import { compiled, hexOf } from './cpg-probe.ts'

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { ask } from '../../../src/runtime/control/control.ts'
-import type { Status } from '../../../src/runtime/control/narrate.ts'
+import type { Status } from '../../../src/runtime/control/event-log.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { addressOf } from '../../lab/hosts/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'

@@ -8,7 +8,7 @@ import { packageRoot } from '../../../src/specs/load.ts'
 import { command } from '../../lab/hosts/command.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
-import { tellersIn } from '../posted/tellers.ts'
+import { logSourcesIn } from '../posted/log-sources.ts'
 import { cannotRun, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { type Checked, check, type Explain } from './check.ts'
@@ -72,7 +72,7 @@ const explain: Explain = async files => {
   if (files.some(file => path.basename(file).includes('.tar')))
     return (await command([process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js'), 'conform', ...files]))
       .output
-  return reportIncident(await incidentOf(await tellersIn(files)))
+  return reportIncident(await incidentOf(await logSourcesIn(files)))
 }
 
 function resultOf(suite: string, results: readonly Result[]): SuiteResult {

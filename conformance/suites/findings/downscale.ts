@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Seen } from '../../lab/members.ts'
+import type { QuorumView } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
-import { type Finding, on, type Played, votesOf } from '../live/played.ts'
+import { type Finding, on, type Attempt, votesOf } from '../live/finding.ts'
 
 /** One step of a scenario. `leave` is a clean shutdown, and `whole` heals the network. */
 type Step =
@@ -13,10 +13,10 @@ type Step =
   | 'whole'
 
 /** Detects an inconsistency in the quorum status of the nodes. */
-type Anomaly = (all: readonly Seen[]) => boolean
+type Anomaly = (all: readonly QuorumView[]) => boolean
 
-const inOneView = (a: Seen, b: Seen) => a.members.join() === b.members.join()
-const pairs = (all: readonly Seen[]) => all.flatMap((a, i) => all.slice(i + 1).map(b => [a, b] as const))
+const inOneView = (a: QuorumView, b: QuorumView) => a.members.join() === b.members.join()
+const pairs = (all: readonly QuorumView[]) => all.flatMap((a, i) => all.slice(i + 1).map(b => [a, b] as const))
 
 /** Holds if members of one view disagree on whether it is quorate, or if two different views are quorate. */
 const quorateConflict: Anomaly = all =>
@@ -31,7 +31,7 @@ function runSteps(
   { size, options = [] }: { readonly size: number; readonly options?: readonly string[] },
   steps: readonly Step[],
   hasAnomaly: Anomaly,
-): Promise<Played> {
+): Promise<Attempt> {
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
   const ring = new Ring(nodes, [], { token, quorum: ['allow_downscale: 1', ...options] })
   return on(ring, [], async () => {

@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { RealMember, type Seen } from '../../lab/members.ts'
+import { RealMember, type QuorumView } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
-import { on, type Played, votesOf } from '../live/played.ts'
+import { on, type Attempt, votesOf } from '../live/finding.ts'
 
 /** Three of five nodes boot. With the configured six expected votes they would have no majority, but that setting is ignored. */
-export function expectedVotesIgnored(token: number): Promise<Played> {
+export function expectedVotesIgnored(token: number): Promise<Attempt> {
   const ring = new Ring([1, 2, 3, 4, 5], [], { token, quorum: ['expected_votes_tracking: 1', 'expected_votes: 6'] })
   return on(ring, [1, 2, 3], async () => {
     await ring.settled()
@@ -33,7 +33,7 @@ async function withDevice<T>(token: number, quorum: readonly string[], play: (ri
 }
 
 /** Node 2 is isolated with its device, and node 3 boots and joins node 1. */
-export function oddWithDevice(token: number): Promise<Played> {
+export function oddWithDevice(token: number): Promise<Attempt> {
   return withDevice(token, [], async ring => {
     ring.split([1, 3], [2])
     ring.of(3).start()
@@ -45,7 +45,7 @@ export function oddWithDevice(token: number): Promise<Played> {
 }
 
 /** Node 1 does not reach the device. */
-export function unreachedDevice(token: number): Promise<Played> {
+export function unreachedDevice(token: number): Promise<Attempt> {
   return withDevice(token, ['expected_votes: 4'], async ring => {
     const seen = await ring.parted()
     const shown = seen.get(1)?.quorate === false && seen.get(2)?.quorate === true
@@ -57,11 +57,11 @@ export function unreachedDevice(token: number): Promise<Played> {
 function withWaitForAll(
   token: number,
   early: readonly number[],
-  play: (ring: Ring, vote: (...nodes: readonly number[]) => Promise<ReadonlyMap<number, Seen>>) => Promise<boolean>,
-): Promise<Played> {
+  play: (ring: Ring, vote: (...nodes: readonly number[]) => Promise<ReadonlyMap<number, QuorumView>>) => Promise<boolean>,
+): Promise<Attempt> {
   const ring = new Ring([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
   return on(ring, early, async () => {
-    let seen: ReadonlyMap<number, Seen> = new Map()
+    let seen: ReadonlyMap<number, QuorumView> = new Map()
     const shown = await play(ring, async (...nodes) => {
       for (const node of nodes) {
         const one = ring.of(node)
@@ -76,19 +76,19 @@ function withWaitForAll(
 }
 
 /** Node 2 never boots, but the device's vote ends wait_for_all on the other three. */
-export function deviceForAbsent(token: number): Promise<Played> {
+export function deviceForAbsent(token: number): Promise<Attempt> {
   return withWaitForAll(token, [1, 3, 4], async (ring, vote) => {
     ring.split([1, 3, 4], [2])
     await pause(500)
     const before = await ring.parted()
     const after = await vote(1, 3, 4)
-    const quorateFlags = (seen: ReadonlyMap<number, Seen>) => [1, 3, 4].map(node => seen.get(node)?.quorate === true)
+    const quorateFlags = (seen: ReadonlyMap<number, QuorumView>) => [1, 3, 4].map(node => seen.get(node)?.quorate === true)
     return !quorateFlags(before).includes(true) && !quorateFlags(after).includes(false)
   })
 }
 
 /** After all nodes have met, node 2 is isolated, and node 1 restarts and joins nodes 3 and 4. Only node 1 becomes quorate. */
-export function deviceForAway(token: number): Promise<Played> {
+export function deviceForAway(token: number): Promise<Attempt> {
   return withWaitForAll(token, [1, 2, 3, 4], async (ring, vote) => {
     await ring.settled()
     ring.of(1).signal('SIGKILL')
@@ -107,7 +107,7 @@ export function deviceForAway(token: number): Promise<Played> {
  * Three nodes register a device that never votes. After all have met, its vote is expected. Then node 3 is killed, and node 1 restarts
  * without the device and joins node 2.
  */
-export function deviceForgotten(token: number): Promise<Played> {
+export function deviceForgotten(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3]
   const ring = new Ring(nodes, [], { token, quorum: deviceWithOneVote })
   const register = (node: number) => {
@@ -140,7 +140,7 @@ export function deviceForgotten(token: number): Promise<Played> {
 }
 
 /** One of two nodes with wait_for_all boots with a voting device. The device is lost, and the other node boots. */
-export function deviceLost(token: number): Promise<Played> {
+export function deviceLost(token: number): Promise<Attempt> {
   const timeouts = ['  timeout: 1000', '  sync_timeout: 2000']
   const ring = new Ring([1, 2], [], {
     token,
@@ -167,7 +167,7 @@ export function deviceLost(token: number): Promise<Played> {
 }
 
 /** Three of four nodes with wait_for_all boot in turn, each with a device. Node 1 loses the device's vote early, node 2 at the end. */
-export function deviceUnreachedTwice(token: number): Promise<Played> {
+export function deviceUnreachedTwice(token: number): Promise<Attempt> {
   const ring = new Ring([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
   return on(ring, [1], async () => {
     const voting = (node: number, votes: 'always' | 'never') => {
@@ -208,7 +208,7 @@ export function deviceUnreachedTwice(token: number): Promise<Played> {
 const window = 2000
 
 /** Kills one of four nodes, and measures how far apart the last_man_standing windows of the others expire. */
-export function windowsEnd(token: number): Promise<Played> {
+export function windowsEnd(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3, 4]
   const quorum = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
   const ring = new Ring(nodes, [], { token, quorum, debug: true })
@@ -238,7 +238,7 @@ function lastCount(log: string, votes: number): number {
  * Three nodes use wait_for_all, last_man_standing and auto_tie_breaker. Node 3 dies, the window expires, nodes 1 and 2 are partitioned,
  * the window expires again, and node 3 restarts and joins node 2. Both partitions are then quorate.
  */
-export function twoLastMenStanding(token: number): Promise<Played> {
+export function twoLastMenStanding(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3]
   const standing = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
   const ring = new Ring(nodes, [], { token, quorum: ['wait_for_all: 1', 'auto_tie_breaker: 1', ...standing] })
@@ -267,7 +267,7 @@ export function splits(
   size: number,
   steps: readonly (readonly (readonly number[])[])[],
   late: readonly number[] = [],
-): Promise<Played> {
+): Promise<Attempt> {
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
   const early = nodes.filter(node => !late.includes(node))
   const ring = new Ring(nodes, [], { token, quorum })
@@ -293,7 +293,7 @@ export function splits(
 }
 
 /** A lone node of three with wait_for_all becomes quorate with one expected vote. Cancelling wait_for_all then undoes that. */
-export function cancelWaitResetsVotes(token: number): Promise<Played> {
+export function cancelWaitResetsVotes(token: number): Promise<Attempt> {
   const ring = new Ring([1, 2, 3], [], { token, quorum: ['wait_for_all: 1'] })
   return on(ring, [1], async () => {
     await ring.settled()
@@ -311,6 +311,6 @@ export function cancelWaitResetsVotes(token: number): Promise<Played> {
   })
 }
 
-function quorumState(seen: Seen | undefined): string {
+function quorumState(seen: QuorumView | undefined): string {
   return seen?.quorate ? 'quorate' : 'not quorate'
 }

@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { readCapture } from '../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
-import { missingHere } from '../../lab/namespaces.ts'
+import { missingForRing } from '../../lab/namespaces.ts'
 import { Ring } from '../../lab/ring.ts'
-import { type Finding, on, type Played } from '../live/played.ts'
+import { type Finding, on, type Attempt } from '../live/finding.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { downscaleFindings } from './downscale.ts'
 import {
@@ -173,14 +173,14 @@ const all: readonly Finding[] = [
 
 /** Reproduces the findings of Muster's model checker on rings that consist only of real corosync. */
 export async function findings(): Promise<SuiteResult> {
-  const missing = missingHere('tcpdump')
+  const missing = missingForRing('tcpdump')
   if (missing !== undefined) return skipped('findings', missing)
   const failures: { name: string; lines: string[] }[] = []
   const told: string[] = []
   const wanted = all.filter(({ name }) => new RegExp(chosen ?? `^(${defaultFindings.join('|')})`).test(name))
   for (const { name, always, play } of wanted)
     for (const token of tokens) {
-      const results: Played[] = []
+      const results: Attempt[] = []
       for (let round = 0; round < rounds; round++) results.push(await play(token))
       const shown = results.filter(one => one.shown).length
       told.push(`${name}: token ${token} ms, ${shown} of ${rounds}; ${results.map(one => one.said).join('; ')}`)
@@ -207,7 +207,7 @@ function earlyRelease(
   token: number,
   twice: boolean,
   expected: { readonly 2: boolean; readonly 3: boolean },
-): Promise<Played> {
+): Promise<Attempt> {
   const ring = new Ring([1, 2, 3], [], { token })
   return on(ring, [1, 2, 3], async () => {
     await ring.settled()
@@ -240,7 +240,7 @@ function earlyRelease(
  * has declared failed the peer that it never reached, and then the network heals. The finding is reproduced if no ring has formed after
  * ten times the timeouts.
  */
-function joinStorm(token: number): Promise<Played> {
+function joinStorm(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3, 4]
   const ring = new Ring(nodes, [], { token })
   const consensus = 1.2 * token

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Ring } from '../../lab/ring.ts'
-import { on, type Played } from '../live/played.ts'
+import { on, type Attempt } from '../live/finding.ts'
 
 /** The attempts per run. The race occurred in 3 of 130 attempts with a token timeout of 300 ms, and in none of 93 with longer ones. */
 const tries = Number(process.env.MUSTER_TRIES ?? 10)
@@ -10,7 +10,7 @@ const tries = Number(process.env.MUSTER_TRIES ?? 10)
  * first messages, node 2 is still quorate, lowers its expected votes, and so keeps quorum alone while nodes 1 and 3 have it too. That
  * interval is under 4 ms and ring formation varies by more, so each attempt times the partition by a moving average of earlier ones.
  */
-export function windowInNewView(token: number): Promise<Played> {
+export function windowInNewView(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3]
   // The window is longer than ring formation, since the second ring has to form just as it expires.
   const window = 1000 + 3 * token

@@ -5,7 +5,7 @@ import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import type { MusterMember, RealMember } from '../../lab/members.ts'
-import { missingHere, nsenterArgs } from '../../lab/namespaces.ts'
+import { missingForRing, nsenterArgs } from '../../lab/namespaces.ts'
 import { describeTransport, encrypted, type KnetSetup, plain, Ring } from '../../lab/ring.ts'
 import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
 
@@ -235,7 +235,7 @@ const parts = { deliveries, failover }
 const wanted = process.argv.slice(2)
 const known = Object.keys({ ...parts, ...transports })
 const unknown = wanted.find(name => !known.includes(name))
-const missing = missingHere('gcc')
+const missing = missingForRing('gcc')
 if (unknown !== undefined) {
   process.stderr.write(`there is no part or transport ${unknown}: ${known.join(', ')}\n`)
   process.exitCode = 2

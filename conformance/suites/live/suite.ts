@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
-import { missingHere } from '../../lab/namespaces.ts'
+import { missingForRing } from '../../lab/namespaces.ts'
 import { describeTransport, Ring, type RingOptions } from '../../lab/ring.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { apart, nodeDies, ordered } from './groups.ts'
@@ -152,7 +152,7 @@ export async function playPlans(
   plans: readonly Plan[],
   ...tools: readonly string[]
 ): Promise<SuiteResult> {
-  const missing = missingHere(...tools)
+  const missing = missingForRing(...tools)
   if (missing !== undefined) {
     const failures = [{ name: suite, lines: [missing] }]
     return process.env.CI ? { suite, played: 1, matched: 0, looks: 0, failures, leftOut: [] } : skipped(suite, missing)

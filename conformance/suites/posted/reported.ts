@@ -5,7 +5,7 @@ import { incidentOf } from '../../../src/logs/incident/incident.ts'
 import { reportIncident } from '../../../src/logs/incident/report.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import type { SuiteResult } from '../suite.ts'
-import { tellersIn } from './tellers.ts'
+import { logSourcesIn } from './log-sources.ts'
 
 /** A question from a public report. Its patterns are model-labelled, and are the minimum that a correct answer must satisfy. */
 interface Case {
@@ -53,7 +53,7 @@ export async function reportedCases(
 async function outputOf(args: readonly string[], folder: string): Promise<string> {
   const [verb, file = '', ...more] = args
   if (verb === 'conform' && file.endsWith('.log') && more.length === 0)
-    return reportIncident(await incidentOf(await tellersIn([path.join(folder, file)])))
+    return reportIncident(await incidentOf(await logSourcesIn([path.join(folder, file)])))
   const main = path.join(packageRoot(), 'dist/src/cli/main.js')
   const run = spawnSync(process.execPath, [main, ...args], { cwd: folder, encoding: 'utf8', timeout: 120_000 })
   return `${run.stdout} ${run.stderr}`

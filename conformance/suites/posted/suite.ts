@@ -5,7 +5,7 @@ import { linesIn } from '../../../src/logs/survey.ts'
 import { loadSpecs } from '../../../src/specs/load.ts'
 import { judgeLogs, logLawsOf } from '../../checker/logs/judge.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
-import { tellersIn } from './tellers.ts'
+import { logSourcesIn } from './log-sources.ts'
 
 /** Patterns for the diagnosis that each poster was looking for, by the number of the excerpt. */
 const answers: Readonly<Record<string, RegExp>> = {
@@ -55,7 +55,7 @@ export async function postedLogs({ corpus }: SuiteOptions): Promise<SuiteResult>
   let looks = 0
   for (const file of logs) {
     const name = path.basename(file)
-    const tellers = await tellersIn([file])
+    const tellers = await logSourcesIn([file])
     const judged = await judgeLogs(
       tellers.map(({ node, logs: all }) => ({
         node,

@@ -5,7 +5,7 @@ import { random } from '../../../src/core/random.ts'
 import { rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
-import type { Seen } from '../quorum/scenario.ts'
+import type { ObservedQuorum } from '../quorum/scenario.ts'
 import { compare } from './compare.ts'
 import { formatComparison } from './format.ts'
 import { generateScenario } from './generate.ts'
@@ -43,12 +43,12 @@ function log(node: number, first = 8): string {
     .join('\n')}\nnode ${node}`
 }
 
-const quorate: Seen = { members: [1, 2], quorate: true, expected: 3, highest: 3, total: 2, quorum: 2, flags: 'Quorate' }
+const quorate: ObservedQuorum = { members: [1, 2], quorate: true, expected: 3, highest: 3, total: 2, quorum: 2, flags: 'Quorate' }
 const streams = (first?: number): ReadonlyMap<number, readonly Entry[]> =>
   new Map([1, 2].map(node => [node, streamOfLog(log(node, first), 2026)]))
 const at = Date.UTC(2026, 0, 2, 3, 4, 6)
 
-function recording(seen: Seen, given = streams()) {
+function recording(seen: ObservedQuorum, given = streams()) {
   const rows = [1, 2, 3].map(node => ({ node, at, seen: node === 3 ? undefined : seen }))
   return { streams: given, confAt: () => conf as NonNullable<typeof conf>, snapshots: [{ step: 0, rows }], stuck: [] }
 }

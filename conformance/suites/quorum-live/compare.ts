@@ -1,5 +1,5 @@
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
-import { differences, type Seen } from '../quorum/scenario.ts'
+import { differences, type ObservedQuorum } from '../quorum/scenario.ts'
 import { Prediction, slack } from './predict.ts'
 import type { Recording } from './record.ts'
 
@@ -25,8 +25,8 @@ export interface Mismatch {
   readonly step: number
   readonly rows: readonly {
     readonly node: NodeId
-    readonly real: Seen | undefined
-    readonly model: Seen | undefined
+    readonly real: ObservedQuorum | undefined
+    readonly model: ObservedQuorum | undefined
     readonly fields: readonly string[]
   }[]
 }
@@ -65,7 +65,7 @@ function compareWith(
   return { ambiguous, comparison }
 }
 
-function differingFields(real: Seen | undefined, model: Seen | undefined): string[] {
+function differingFields(real: ObservedQuorum | undefined, model: ObservedQuorum | undefined): string[] {
   if (real && model) return differences(real, model).map(one => one.field)
   return real || model ? ['up'] : []
 }

@@ -1,4 +1,4 @@
-import type { Seen } from '../quorum/scenario.ts'
+import type { ObservedQuorum } from '../quorum/scenario.ts'
 import type { Comparison, Mismatch } from './compare.ts'
 import type { Scenario, Setup, Step } from './generate.ts'
 
@@ -71,7 +71,7 @@ function formatTable(scenario: Scenario, { rows }: Mismatch): string[] {
   )
 }
 
-function cell(seen: Seen | undefined, column: (typeof columns)[number]): string {
+function cell(seen: ObservedQuorum | undefined, column: (typeof columns)[number]): string {
   const value = seen?.[column]
   if (seen === undefined) return 'down'
   if (column === 'quorate') return value ? 'yes' : 'no'

@@ -2,8 +2,8 @@ import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import { type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { key, rec, setOf, type Value } from '../../../src/core/value.ts'
 import { digestOf } from '../../../src/trace/digest.ts'
-import { see } from '../quorum/info.ts'
-import { votequorum } from '../quorum/replay-log.ts'
+import { observeQuorum } from '../quorum/info.ts'
+import { votequorumService } from '../quorum/replay-log.ts'
 
 /** A member as it was when the ring was installed. */
 export interface RingMember {
@@ -100,8 +100,8 @@ function outcomeOf(members: readonly RingMember[], states: readonly NodeState[],
 }
 
 const speak = signalInput({ kind: 'Speak' })
-const turnOfService = signalInput({ kind: 'Turn', service: votequorum })
-const activate = signalInput({ kind: 'Activate', service: votequorum })
+const turnOfService = signalInput({ kind: 'Turn', service: votequorumService })
+const activate = signalInput({ kind: 'Activate', service: votequorumService })
 
 /** The state after member `i` takes its turn, or one of its timers fires. */
 function afterLocalStep(
@@ -121,7 +121,7 @@ function afterLocalStep(
 
 /** A node's quorum state, as one line. */
 export function formatOutcome(node: Node, state: NodeState): string {
-  const { quorate, expected, highest, total, quorum } = see(node, state)
+  const { quorate, expected, highest, total, quorum } = observeQuorum(node, state)
   return `${node.self} ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} (${highest}) votes, quorum ${quorum}`
 }
 

@@ -4,10 +4,10 @@ import { key, type Rec, rec, setOf } from '../../../src/core/value.ts'
 import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { settingsOf } from '../../../src/runtime/control/configure.ts'
 import { quorumInfo } from '../../../src/runtime/groups/quorum-info.ts'
-import { see } from '../quorum/info.ts'
+import { observeQuorum } from '../quorum/info.ts'
 import { votequorumNode } from '../quorum/play.ts'
-import { votequorum } from '../quorum/replay-log.ts'
-import type { Seen } from '../quorum/scenario.ts'
+import { votequorumService } from '../quorum/replay-log.ts'
+import type { ObservedQuorum } from '../quorum/scenario.ts'
 import { formatOutcome, outcomesOf, outcomesWithTimers, promptOutcomesOf } from './orders.ts'
 import { type Entry, formatPayload } from './stream.ts'
 
@@ -87,12 +87,12 @@ export class Prediction {
   }
 
   /** A node's view at this time, which must not decrease between calls. `undefined` if it is down or refuses its configuration. */
-  at(time: number, node: NodeId): Seen | undefined {
+  at(time: number, node: NodeId): ObservedQuorum | undefined {
     this.#replayUntil(time)
     const running = this.#alive.get(node)
     if (!running) return undefined
     this.#fire(node, running, time)
-    return see(running.node, running.state)
+    return observeQuorum(running.node, running.state)
   }
 
   /** Replays the entries in order of time. The receipt of a message waits until its sender has sent it. */
@@ -134,10 +134,10 @@ export class Prediction {
         this.turns++
         if (running.received) this.late++
         if (running.ring) running.ring.name = entry.ring
-        this.#signal(node, running, entry.at, rec({ kind: 'Turn', service: votequorum }))
+        this.#signal(node, running, entry.at, rec({ kind: 'Turn', service: votequorumService }))
         break
       case 'activate':
-        this.#signal(node, running, entry.at, rec({ kind: 'Activate', service: votequorum }))
+        this.#signal(node, running, entry.at, rec({ kind: 'Activate', service: votequorumService }))
         this.#checkOutcome(running)
         break
       case 'heard':

@@ -7,7 +7,7 @@ import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosy
 import { type MusterMember, RealMember } from '../../lab/members.ts'
 import { encrypted, Ring, type Setup } from '../../lab/ring.ts'
 import { votequorumNode } from '../quorum/play.ts'
-import type { Seen } from '../quorum/scenario.ts'
+import type { ObservedQuorum } from '../quorum/scenario.ts'
 import { lmsWindow, type Scenario, type Step } from './generate.ts'
 import type { History } from './predict.ts'
 import { type Entry, streamOfLog, streamOfTrace } from './stream.ts'
@@ -22,7 +22,7 @@ const token = knet ? 1_500 : 500
 export interface Snapshot {
   /** The index of the step in the scenario. */
   readonly step: number
-  readonly rows: readonly { readonly node: NodeId; readonly at: number; readonly seen: Seen | undefined }[]
+  readonly rows: readonly { readonly node: NodeId; readonly at: number; readonly seen: ObservedQuorum | undefined }[]
 }
 
 /** A run of a scenario on real nodes. `stuck` says why it ended early, if it did. */

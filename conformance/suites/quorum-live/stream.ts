@@ -10,7 +10,7 @@ import { readTrace } from '../../../src/trace/read.ts'
 import { beginIncarnation, type Incarnation, type Kept } from '../../checker/traces/incarnation.ts'
 import { inputs } from '../../checker/traces/inputs.ts'
 import { type LogEntry, readLog } from '../quorum/read-log.ts'
-import { votequorum } from '../quorum/replay-log.ts'
+import { votequorumService } from '../quorum/replay-log.ts'
 
 /** An input of votequorum at one corosync or Muster node. `at` is in milliseconds since 1970. */
 export type Entry = {
@@ -112,9 +112,9 @@ function entryOf(at: number, { input, effects }: Part, ring: string): readonly E
     case 'Regular':
       return [{ at, kind: 'ring', members: [...signal.members] }]
     case 'Turn':
-      return signal.service === votequorum ? [{ at, kind: 'turn', ring }] : []
+      return signal.service === votequorumService ? [{ at, kind: 'turn', ring }] : []
     case 'Activate':
-      return signal.service === votequorum ? [{ at, kind: 'activate' }] : []
+      return signal.service === votequorumService ? [{ at, kind: 'activate' }] : []
     case 'Reload':
       return [{ at, kind: 'read again' }]
     case 'ShutDown':

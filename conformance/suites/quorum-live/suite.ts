@@ -1,6 +1,6 @@
 import { random } from '../../../src/core/random.ts'
 import { corosyncStack } from '../../../src/specs/stacks.ts'
-import { missingHere } from '../../lab/namespaces.ts'
+import { missingForRing } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { agrees, type Comparison, compare } from './compare.ts'
 import { formatComparison, formatScenario } from './format.ts'
@@ -22,7 +22,7 @@ const trials = Number(process.env.MUSTER_SHRINK ?? 6)
  */
 export async function quorumLive(): Promise<SuiteResult> {
   const suite = 'quorum-live'
-  const missing = missingHere('corosync-cfgtool')
+  const missing = missingForRing('corosync-cfgtool')
   if (missing !== undefined) {
     const failures = [{ name: suite, lines: [missing] }]
     return process.env.CI ? { suite, played: 1, matched: 0, looks: 0, failures, leftOut: [] } : skipped(suite, missing)

@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { RealMember } from '../../lab/members.ts'
-import { missingHere } from '../../lab/namespaces.ts'
+import { missingForRing } from '../../lab/namespaces.ts'
 import { Network } from '../../lab/network.ts'
 import { quorumCluster } from '../quorum/cluster.ts'
 import { votequorumNode } from '../quorum/play.ts'
@@ -20,7 +20,7 @@ const timeoutMs = 20_000
  */
 export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
   const suite = 'quorum-options'
-  const missing = missingHere()
+  const missing = missingForRing()
   if (missing !== undefined) return skipped(suite, missing)
   const slots = Array.from({ length: parallelism }, (_, i) => i + 1)
   const network = new Network(`mso${process.pid}`, slots)

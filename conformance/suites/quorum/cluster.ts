@@ -2,8 +2,8 @@ import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { key, rec, setOf, type Value } from '../../../src/core/value.ts'
 import { type RoundRules, type RoundStep, round, speak } from '../../../src/core/views.ts'
-import { see } from './info.ts'
-import type { Seen } from './scenario.ts'
+import { observeQuorum } from './info.ts'
+import type { ObservedQuorum } from './scenario.ts'
 
 interface LiveNode {
   readonly node: Node
@@ -31,7 +31,7 @@ export interface QuorumCluster {
   /** Advances the clock, and fires the timers that expire on the way, earliest first. */
   readonly passUntil: (time: number) => void
   readonly up: () => readonly NodeId[]
-  readonly see: (id: NodeId) => Seen
+  readonly see: (id: NodeId) => ObservedQuorum
 }
 
 /** Creates a cluster at time 0, with all nodes down and no partition. */
@@ -147,7 +147,7 @@ export function quorumCluster(): QuorumCluster {
     up,
     see: id => {
       const { node, state } = alive.get(id) as LiveNode
-      return see(node, state)
+      return observeQuorum(node, state)
     },
   }
 }

@@ -5,7 +5,7 @@ import { encodeService, encodeSync } from '../../../src/formats/totem/service.ts
 import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
 import { captured, type Sent } from '../../checker/captures/testing/ring.ts'
 import { explainRun } from './captures-suite.ts'
-import type { Seen } from './scenario.ts'
+import type { ObservedQuorum } from './scenario.ts'
 import { wireRings } from './wire-rings.ts'
 
 const { program } = await loadSpecs()
@@ -39,7 +39,7 @@ function explain(rings: ReturnType<typeof wire>, quorate = false) {
   const text = `totem {\nversion: 2\ntransport: udpu\n}\nnodelist {\n${list}}\nquorum {\nprovider: corosync_votequorum\n}\n`
   const { conf } = readCorosyncConf(text, 'test.conf')
   if (!conf) throw new Error('the configuration is wrong')
-  const seen: Seen = { ...shown, quorate, flags: quorate ? 'Quorate' : '' }
+  const seen: ObservedQuorum = { ...shown, quorate, flags: quorate ? 'Quorate' : '' }
   const looks = [{ at: Date.UTC(2100, 0), label: 'at last', seen }]
   return explainRun({ name: 'test', conf, logs: [{ node: 1, entries: [], looks }] }, rings, machines)
 }

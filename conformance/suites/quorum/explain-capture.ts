@@ -2,8 +2,8 @@ import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { key, type Rec, rec, setOf } from '../../../src/core/value.ts'
 import { digestOf } from '../../../src/trace/digest.ts'
-import { see } from './info.ts'
-import { votequorum } from './replay-log.ts'
+import { observeQuorum } from './info.ts'
+import { votequorumService } from './replay-log.ts'
 import { differences, type LoggedLook, type Mismatch } from './scenario.ts'
 import { type RingName, ringOf, type WireMessage, type WireRing } from './wire-rings.ts'
 
@@ -150,7 +150,7 @@ class Explanation {
   #late(candidate: Candidate, at: number, payload: Rec & Named): Candidate | undefined {
     const index = candidate.pending.findIndex(one => one.kind === 'NodeInfo')
     if (payload.kind !== 'NodeInfo' || index < 0) return undefined
-    const turn = rec({ kind: 'Turn', service: votequorum }) as Named
+    const turn = rec({ kind: 'Turn', service: votequorumService }) as Named
     const afterTurn = this.#step({ ...candidate, pending: [] }, at, { kind: 'signal', signal: turn })
     if (!afterTurn.pending.some(one => key(one) === key(payload))) return undefined
     return { ...afterTurn, pending: candidate.pending.slice(index + 1) }
@@ -169,7 +169,7 @@ class Explanation {
       if (alone > 0) candidates = this.#installSingleton(candidates, this.#unseen[alone - 1] as WireRing)
       const shown = distinct(candidates.map(candidate => this.#fireTimers(candidate, at))).map(candidate => ({
         candidate,
-        found: differences(seen, see(this.#node, candidate.state)),
+        found: differences(seen, observeQuorum(this.#node, candidate.state)),
       }))
       found ??= shown[0]?.found
       const fitting = shown.filter(one => one.found.length === 0).map(one => one.candidate)

@@ -3,7 +3,7 @@ import type { Node, NodeState } from '../../../src/core/stack.ts'
 import type { SortedMap, SortedSet } from '../../../src/core/value.ts'
 import { flagsOf, quorumInfo } from '../../../src/runtime/groups/quorum-info.ts'
 import { shownNode } from './read-log.ts'
-import type { Seen } from './scenario.ts'
+import type { ObservedQuorum } from './scenario.ts'
 
 interface Votequorum {
   readonly current: SortedSet<NodeId>
@@ -14,7 +14,7 @@ interface Votequorum {
 type Standings = SortedMap<NodeId, { readonly votes: number; readonly expected: number; readonly member: boolean }>
 
 /** Returns the status that `corosync-quorumtool -s` would show on a node whose lowest machine is votequorum. */
-export function see(node: Node, state: NodeState): Seen {
+export function observeQuorum(node: Node, state: NodeState): ObservedQuorum {
   const info = quorumInfo(node, state)
   if (!info) throw new Error('votequorum tells nothing of itself')
   return {

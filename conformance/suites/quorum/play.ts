@@ -4,7 +4,7 @@ import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { configureNode, machineConfigs, type Speaking } from '../../../src/runtime/control/configure.ts'
 import { type QuorumCluster, quorumCluster } from './cluster.ts'
 import { replayLog } from './replay-log.ts'
-import { type Action, differences, type LoggedRun, type Mismatch, type Scenario, type Seen } from './scenario.ts'
+import { type Action, differences, type LoggedRun, type Mismatch, type Scenario, type ObservedQuorum } from './scenario.ts'
 
 /** The result of a scenario. `looks` counts the comparisons, one for each node at each observation. */
 export type Played =
@@ -114,7 +114,7 @@ class Player {
     this.#cluster.passUntil(time)
   }
 
-  #look(label: string, expected: ReadonlyMap<NodeId, Seen>): void {
+  #look(label: string, expected: ReadonlyMap<NodeId, ObservedQuorum>): void {
     this.#step++
     const differs = (node: NodeId, one: Pick<Mismatch, 'field' | 'expected' | 'found'>) =>
       this.#mismatches.push({ look: this.#step, label, node, ...one })

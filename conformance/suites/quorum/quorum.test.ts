@@ -8,7 +8,7 @@ import { linkMachines, loadSpecs, packageRoot } from '../../../src/specs/load.ts
 import { play } from './play.ts'
 import { readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
-import type { Action, Scenario, Seen } from './scenario.ts'
+import type { Action, Scenario, ObservedQuorum } from './scenario.ts'
 
 const { program } = await loadSpecs()
 if (!program) throw new Error('the shipped specs have errors')
@@ -29,7 +29,7 @@ function scenario(nodes: number, quorum: string, actions: readonly Action[], det
 }
 
 const start = (at: number, ...nodes: number[]): Action[] => nodes.map(node => ({ at, kind: 'start', node }))
-const look = (at: number, seen: Record<number, Seen>): Action => ({
+const look = (at: number, seen: Record<number, ObservedQuorum>): Action => ({
   at,
   kind: 'look',
   label: `at ${at}`,

@@ -6,7 +6,7 @@ import { type Rec, rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { neverStarted } from './play.ts'
 import { readLog } from './read-log.ts'
-import type { Action, LeftOut, LoggedRun, Scenario, Seen } from './scenario.ts'
+import type { Action, LeftOut, LoggedRun, Scenario, ObservedQuorum } from './scenario.ts'
 
 /** One entry of events.json: `t` is the time in seconds, and `ev` the kind of event. */
 interface Entry {
@@ -131,7 +131,7 @@ function payloadOf(signal: Named, by: NodeId): Rec {
     : rec({ kind: 'Reconfigure', about: node, change: rec({ kind: 'NodeVotes', votes }) })
 }
 
-function seenOf(row: Row): Seen {
+function seenOf(row: Row): ObservedQuorum {
   const number = (text: string | undefined) => (text === undefined || text === '' ? undefined : Number(text))
   const fields = {
     expected: number(row.expected),

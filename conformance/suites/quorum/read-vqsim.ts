@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import type { Action, LeftOut, Scenario, Seen } from './scenario.ts'
+import type { Action, LeftOut, Scenario, ObservedQuorum } from './scenario.ts'
 
 /** NAME.json: the state of every node that is up after each command, as [partition, quorate, view]. */
 interface File {
@@ -40,7 +40,7 @@ export function readVqsim(file: string): Scenario | LeftOut {
   for (const { cmd, state } of recorded.steps) {
     const refused = simulator.run(cmd)
     if (refused !== undefined) return { name, leftOut: refused }
-    const seen = Object.entries(state).map(([id, [, quorate, view]]): [NodeId, Seen] => [
+    const seen = Object.entries(state).map(([id, [, quorate, view]]): [NodeId, ObservedQuorum] => [
       Number(id),
       { members: view.split(' ').map(Number), quorate: quorate === '1' },
     ])
@@ -114,7 +114,7 @@ class Simulator {
     }
   }
 
-  look(label: string, seen: ReadonlyMap<NodeId, Seen>): void {
+  look(label: string, seen: ReadonlyMap<NodeId, ObservedQuorum>): void {
     this.#now += pause
     if (this.#polls !== undefined && this.#now >= this.#polls) throw new Error('the device would have polled')
     this.actions.push({ at: this.#now, kind: 'look', label, seen })

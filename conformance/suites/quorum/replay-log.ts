@@ -2,12 +2,12 @@ import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { key, type Rec, rec, setOf } from '../../../src/core/value.ts'
 import { nodeInfoFlags } from '../../../src/specs/externs/services.ts'
-import { counted, see } from './info.ts'
+import { counted, observeQuorum } from './info.ts'
 import type { LogEntry, LoggedInfo } from './read-log.ts'
 import { differences, type LoggedLook, type Mismatch, type VoteChange } from './scenario.ts'
 
 /** Votequorum's number among the services. */
-export const votequorum = 5
+export const votequorumService = 5
 
 interface Logged {
   readonly entries: readonly LogEntry[]
@@ -76,10 +76,10 @@ class Replay {
         break
       }
       case 'turn':
-        this.#signal({ kind: 'Turn', service: votequorum })
+        this.#signal({ kind: 'Turn', service: votequorumService })
         break
       case 'activate':
-        this.#signal({ kind: 'Activate', service: votequorum })
+        this.#signal({ kind: 'Activate', service: votequorumService })
         break
       case 'heard':
         this.#deliverNodeInfo(entry.from, entry.about, entry.info)
@@ -102,7 +102,7 @@ class Replay {
     this.#passUntil(at)
     this.looks++
     if (!this.#state) throw new Error(`${label}: the log does not have the node's start`)
-    const found = differences(seen, see(this.#node, this.#state))
+    const found = differences(seen, observeQuorum(this.#node, this.#state))
     for (const one of found) this.mismatches.push({ look: this.looks, label, node: this.#node.self, ...one })
   }
 

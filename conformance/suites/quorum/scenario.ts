@@ -20,11 +20,11 @@ export type Action = { readonly at: number } & (
   | { readonly kind: 'split'; readonly blocks: readonly (readonly NodeId[])[] }
   | { readonly kind: 'heal' }
   /** The expected status of each node that is up. */
-  | { readonly kind: 'look'; readonly label: string; readonly seen: ReadonlyMap<NodeId, Seen> }
+  | { readonly kind: 'look'; readonly label: string; readonly seen: ReadonlyMap<NodeId, ObservedQuorum> }
 )
 
 /** The observable quorum status of a node; a field that was not observed is absent. */
-export interface Seen {
+export interface ObservedQuorum {
   readonly members: readonly NodeId[]
   readonly quorate: boolean
   readonly expected?: number
@@ -58,7 +58,7 @@ export interface VoteChange {
 export interface LoggedLook {
   readonly at: number
   readonly label: string
-  readonly seen: Seen
+  readonly seen: ObservedQuorum
 }
 
 /** A scenario that is skipped, with the reason. */
@@ -72,7 +72,7 @@ export interface Mismatch {
   readonly look: number
   readonly label: string
   readonly node: NodeId
-  readonly field: 'up' | 'said' | 'known' | keyof Seen
+  readonly field: 'up' | 'said' | 'known' | keyof ObservedQuorum
   readonly expected: string
   readonly found: string
 }
@@ -80,7 +80,7 @@ export interface Mismatch {
 const fields = ['members', 'quorate', 'expected', 'highest', 'total', 'quorum', 'flags'] as const
 
 /** Lists the observed fields in which the machine's status differs. */
-export function differences(should: Seen, is: Seen): Pick<Mismatch, 'field' | 'expected' | 'found'>[] {
+export function differences(should: ObservedQuorum, is: ObservedQuorum): Pick<Mismatch, 'field' | 'expected' | 'found'>[] {
   return fields
     .filter(field => should[field] !== undefined && show(should[field]) !== show(is[field]))
     .map(field => ({ field, expected: show(should[field]), found: show(is[field]) }))

@@ -1,5 +1,5 @@
 import { satelliteIds } from './conf.ts'
-import { type Fixture, inRingOrder, reportOf, runs, settled, underTraffic } from './stage.ts'
+import { type Fixture, inRingOrder, reportOf, runs, settled, underTraffic } from './fixture.ts'
 
 /** An operator moves satellites while they send. No client notices. */
 export async function commands(fixture: Fixture): Promise<void> {

@@ -5,7 +5,7 @@ import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { satelliteAddress, satellitePort } from './conf.ts'
 import { muster } from './fleet.ts'
 import { listen } from './listener.ts'
-import { type Fixture, reportOf, runs, waitFor } from './stage.ts'
+import { type Fixture, reportOf, runs, waitFor } from './fixture.ts'
 
 const id = 900
 

@@ -13,7 +13,7 @@ import { allParentsRestart, parentIsKilled } from './failures.ts'
 import { createFleet } from './fleet.ts'
 import { listen } from './listener.ts'
 import { comesAndGoes } from './reload.ts'
-import { type Fixture, group, settled, waitFor } from './stage.ts'
+import { type Fixture, group, settled, waitFor } from './fixture.ts'
 
 const conf: FleetConf = {
   ring: [1, 2, 3, 4],

@@ -11,7 +11,7 @@ import { conform, type Laws } from '../../checker/traces/conform.ts'
 import { lawsOf } from '../../checker/traces/laws.ts'
 import { report } from '../../checker/traces/report.ts'
 import { type Forged, linesOf, type Recording, record, recordings } from './recordings.ts'
-import { boots, rehearse, stops } from './rehearse.ts'
+import { boots, simulateRun, stops } from './simulate-run.ts'
 
 let folder: string
 let laws: Laws
@@ -82,7 +82,7 @@ describe('the recordings', () => {
           { at: at + 2500, kind: 'heal' as const },
           ...stops(at + 4000, 1, 2, 3),
         ]
-        const judgement = check(rehearse(machineOf, { nodes: 3, seed, links: roughLinks, acts }).map(one => one.line))
+        const judgement = check(simulateRun(machineOf, { nodes: 3, seed, links: roughLinks, acts }).map(one => one.line))
         expect(judgement).toMatchObject({ judgement: 'accepted', lives: 4 })
       }),
       { numRuns: usually(2) },

@@ -4,7 +4,7 @@ import type { AnyMachine } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { Event } from '../../../src/trace/format.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
-import { boots, type RunPlan, rehearse, stops } from './rehearse.ts'
+import { boots, type RunPlan, simulateRun, stops } from './simulate-run.ts'
 import { resources, satellites, tickets } from './setups.ts'
 
 /** A trace that is stored in traces/, and how it is generated. */
@@ -161,7 +161,7 @@ export const recordings: readonly Recording[] = [
 /** The lines of one recording: the nodes' traces in one file. */
 export function linesOf({ plan, forge, header }: Recording, machineOf: Machines): string[] {
   let forged = false
-  return rehearse(machineOf, plan).map(({ line }) => {
+  return simulateRun(machineOf, plan).map(({ line }) => {
     if (line.startsWith('{"muster"')) return header ? header(line) : line
     if (!forge || forged) return line
     const event = JSON.parse(line) as Forged

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
-import { readPosted } from '../../formats/cib/read-posted.ts'
+import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../../policy/input.ts'
 import { checkMargins } from './acquire-after.ts'
@@ -14,7 +14,7 @@ primitive db ocf:pacemaker:Stateful op stop timeout=40s op demote timeout=15s op
 
 function check(more: string, acquireAfter = 1000): ReturnType<typeof checkMargins> {
   const { conf } = readBoothConf(`ticket = t\nacquire-after = ${acquireAfter}\n`, 'booth.conf')
-  return checkMargins(conf as BoothConf, 'cib', inputOf(readPosted(`${cluster}${more}\n`, 'cib').root as Element, 0))
+  return checkMargins(conf as BoothConf, 'cib', inputOf(readCibOrText(`${cluster}${more}\n`, 'cib').root as Element, 0))
 }
 
 test.each([
@@ -38,7 +38,7 @@ fencing_topology n1: ipmi n2: ipmi pdu\nrsc_ticket k t: db loss-policy=fence\npr
 
 test('a CIB without nodes approves nothing', () => {
   const { conf } = readBoothConf('ticket = t\n', 'booth.conf')
-  const { root } = readPosted('<cib><configuration><nodes/><resources/><constraints/></configuration></cib>', 'cib')
+  const { root } = readCibOrText('<cib><configuration><nodes/><resources/><constraints/></configuration></cib>', 'cib')
   const { margins, findings } = checkMargins(conf as BoothConf, 'cib', inputOf(root as Element, 0))
   expect([margins, findings.map(one => one.severity)]).toEqual([[], ['error']])
 })

@@ -1,7 +1,7 @@
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import type { Site_ } from '../../../gen/survival/faults.ts'
 import { mapOf } from '../../core/value.ts'
-import { readMs } from '../../formats/cib/readings.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import type { Decision } from '../../policy/decide.ts'
 import { parametersIn } from '../../policy/parameters.ts'
 import type { Term } from './terms.ts'

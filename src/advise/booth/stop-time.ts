@@ -2,7 +2,7 @@ import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/st
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import { asRecorded, befallen, gathered } from '../../../gen/survival/faults.ts'
 import { rec } from '../../core/value.ts'
-import { readMs } from '../../formats/cib/readings.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import { type Decision, decideOn } from '../../policy/decide.ts'
 import { settingsOf, type Values } from '../../policy/graph/configuration.ts'
 import type { PolicyInput } from '../../policy/input.ts'

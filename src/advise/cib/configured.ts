@@ -1,4 +1,4 @@
-import { readTruth } from '../../formats/cib/readings.ts'
+import { readBoolean } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from '../../policy/document.ts'
 
@@ -59,7 +59,7 @@ export function isPromotable(one: ConfiguredResource): boolean {
 }
 
 export function isTrue({ meta }: ConfiguredResource, name: string): boolean {
-  return readTruth(meta.get(name)?.value ?? '') === true
+  return readBoolean(meta.get(name)?.value ?? '') === true
 }
 
 export function outermost(one: ConfiguredResource): ConfiguredResource {

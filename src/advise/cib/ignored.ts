@@ -1,4 +1,4 @@
-import { readMs, readScore, readTruth } from '../../formats/cib/readings.ts'
+import { readMs, readScore, readBoolean } from '../../formats/cib/data-types.ts'
 import { within } from '../../formats/cib/xml.ts'
 import { nearest } from '../../formats/nearest.ts'
 import { type ConfiguredResource, isClone, operationsOf, outermost, type Setting, settingsIn } from './configured.ts'
@@ -106,7 +106,7 @@ function unknown(given: Settings, known: ReadonlySet<string>, owner: string): Ci
 /** Describes the values that an option accepts, or returns `undefined` if this value is valid. */
 function expectedOf(name: string, value: string): string | undefined {
   if (value === '#default' || value === 'default') return undefined
-  if (booleanOptions.has(name) && readTruth(value) === null) return 'true or false'
+  if (booleanOptions.has(name) && readBoolean(value) === null) return 'true or false'
   if (scoreOptions.has(name) && readScore(value.toUpperCase()) === null) return 'a number or INFINITY'
   if (durationOptions.has(name) && readMs(value) === null && !value.startsWith('p')) return 'a duration such as 60s'
   const all = enumOptions.get(name)

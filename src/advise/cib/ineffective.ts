@@ -1,5 +1,5 @@
 import { promoted } from '../../../gen/policy/state.ts'
-import { readRole, readScore } from '../../formats/cib/readings.ts'
+import { readRole, readScore } from '../../formats/cib/data-types.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { nearest } from '../../formats/nearest.ts'
 import { isClone, isPromotable, outermost } from './configured.ts'

@@ -1,5 +1,5 @@
 import { optionsOf, unarmed } from '../../../gen/policy/options.ts'
-import { readMs, readTruth } from '../../formats/cib/readings.ts'
+import { readMs, readBoolean } from '../../formats/cib/data-types.ts'
 import { devicesOf, isReal } from '../../policy/devices.ts'
 import {
   type ConfiguredResource,
@@ -48,7 +48,7 @@ function unmanaged({ options, defaults }: Subject, all: readonly ConfiguredResou
   const holders = [...all, { id: 'every resource', meta: new Map([...options, ...defaults]) }]
   return Object.entries({ 'is-managed': false, maintenance: true, 'maintenance-mode': true }).flatMap(
     ([name, value]) => {
-      const found = holders.filter(one => readTruth(one.meta.get(name)?.value ?? '') === value)
+      const found = holders.filter(one => readBoolean(one.meta.get(name)?.value ?? '') === value)
       if (found.length === 0) return []
       const meaning = `${namesWithVerb(
         found.map(one => one.id),
@@ -84,7 +84,7 @@ function missingMonitors({ document }: Subject, all: readonly ConfiguredResource
   const monitors = (one: ConfiguredResource) =>
     operationsOf(document, one).filter(
       ({ attributes: a }) =>
-        a.name === 'monitor' && readMs(a.interval ?? '0') !== 0 && readTruth(a.enabled ?? '') !== false,
+        a.name === 'monitor' && readMs(a.interval ?? '0') !== 0 && readBoolean(a.enabled ?? '') !== false,
     )
   const primitives = all.filter(one => one.element.name === 'primitive' && !isDevice(one) && !isAssumed(one))
   const promotable = primitives.filter(

@@ -1,6 +1,6 @@
 import { promoted } from '../../../gen/policy/state.ts'
 import { oppositesIn } from '../../../gen/policy/unowned.ts'
-import { readTruth } from '../../formats/cib/readings.ts'
+import { readBoolean } from '../../formats/cib/data-types.ts'
 import { readTicketName } from '../../formats/cib/ticket-name.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { type CibFinding, finding, some } from './finding.ts'
@@ -48,7 +48,7 @@ function unownedFindings(subject: Subject): readonly CibFinding[] {
 
 /** Finds ticket dependencies whose resources can outlast the ticket. These are only notes, as `acquire-after` is not in the CIB. */
 function lossFindings({ constraints, options }: Subject): readonly CibFinding[] {
-  const fencing = readTruth(options.get('stonith-enabled')?.value ?? 'true') !== false
+  const fencing = readBoolean(options.get('stonith-enabled')?.value ?? 'true') !== false
   const exposed = constraints.filter(
     ({ name, attributes }) =>
       name === 'rsc_ticket' &&

@@ -1,4 +1,4 @@
-import { readMs } from '../../formats/cib/readings.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import { operationsOf } from './configured.ts'
 import { type CibFinding, finding, some } from './finding.ts'
 import type { Subject } from './subject.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPosted } from '../../formats/cib/read-posted.ts'
+import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { readCorosyncConf } from '../../formats/corosync-conf.ts'
 import { readSbd } from '../../formats/sbd.ts'
 import { documentOf } from '../../policy/document.ts'
@@ -11,7 +11,7 @@ function found(crm: string, quorum: string, sbd: string): string {
     (name, i) => `node {\nname: ${name}\nnodeid: ${i + 1}\nring0_addr: 192.0.2.${i + 1}\n}\n`,
   )
   const text = `totem {\nversion: 2\n}\nnodelist {\n${nodes.join('')}}\nquorum {\nprovider: corosync_votequorum\n${quorum}\n}\n`
-  const { root } = readPosted(`node 1: a\nnode 2: b\n${crm}`, 'cib')
+  const { root } = readCibOrText(`node 1: a\nnode 2: b\n${crm}`, 'cib')
   const cib = root && { file: 'cib', subject: new Subject(documentOf(root, 0)), listsNodes: true }
   const { verdict, findings } = checkCluster(
     [],

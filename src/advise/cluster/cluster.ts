@@ -1,5 +1,5 @@
 import { optionsOf } from '../../../gen/policy/options.ts'
-import { readMs } from '../../formats/cib/readings.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { Given, SbdFile } from '../../formats/sbd.ts'
 import type { Severity } from '../../lang/tree.ts'

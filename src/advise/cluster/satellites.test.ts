@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPosted } from '../../formats/cib/read-posted.ts'
+import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { readCorosyncConf } from '../../formats/corosync-conf.ts'
 import { documentOf } from '../../policy/document.ts'
 import { Subject } from '../cib/subject.ts'
@@ -11,7 +11,7 @@ const listing = 'satellites {\nsatellite {\nnodeid: 101\nname: c1\naddr: 192.0.2
 function found(attributes: string, section: string): string[] {
   const nodes = `<nodes><node id="1" uname="a"/><node ${attributes} type="remote"/></nodes>`
   const xml = `<cib><configuration><crm_config/>${nodes}<resources/><constraints/></configuration></cib>`
-  const { root } = readPosted(xml, 'cib')
+  const { root } = readCibOrText(xml, 'cib')
   const cib = root && { file: 'cib', subject: new Subject(documentOf(root, 0)), listsNodes: true }
   const { findings } = checkCluster([], { cib, conf: readCorosyncConf(ring + section, 'conf').conf, sbd: [] }, [])
   return findings.filter(one => one.property === 'sameCluster').map(one => `${one.severity} ${one.meaning}`)

@@ -1,4 +1,4 @@
-import { readMs, readTruth } from '../../formats/cib/readings.ts'
+import { readMs, readBoolean } from '../../formats/cib/data-types.ts'
 import type { Given, SbdFile, SbdHeader } from '../../formats/sbd.ts'
 import { settingsIn } from '../cib/configured.ts'
 import { type Cluster, type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, secondsOf } from './cluster.ts'
@@ -59,7 +59,7 @@ function shortMsgwait({ watchdog, msgwait }: SbdHeader): Mismatch[] {
 function slowQuorumDevice(watchdog: Given<number>, { conf, sbd }: Cluster): Mismatch[] {
   const sync = (conf?.quorum.device?.syncTimeout ?? 0) / 1000
   if (!conf || sync <= watchdog.value) return []
-  if (sbd.some(one => readTruth(one.settings.get('SBD_PACEMAKER')?.value ?? '') === false)) return []
+  if (sbd.some(one => readBoolean(one.settings.get('SBD_PACEMAKER')?.value ?? '') === false)) return []
   // A disk's header overrides SBD_WATCHDOG_TIMEOUT, and may have a different value.
   const isGuess = sbd.every(one => one.headers.length === 0) && sbd.some(one => disksOf(one).length > 0)
   const isSet = sbd.some(one => one.settings.has('SBD_WATCHDOG_TIMEOUT'))

@@ -16,7 +16,7 @@ import type { Span } from '../../core/diagnostic.ts'
 import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { bySeverity } from '../../report/severity.ts'
-import { leftOut } from '../../runtime/control/configure.ts'
+import { ignoredOptions } from '../../runtime/control/configure.ts'
 import type { CheckLimits } from '../../search/explore-models.ts'
 import { print } from '../../specs/problems.ts'
 import { readAccepted, withAccepted } from './accepted.ts'
@@ -51,7 +51,7 @@ export async function checkConf(file: string, options: AdviceOptions): Promise<C
   const { text } = loaded
   const { conf, diagnostics }: ReturnType<typeof readAnyCorosyncConf> =
     loaded.conf || text === '' ? loaded : readAnyCorosyncConf(text, file)
-  const missing = conf ? leftOut(conf, 'explored') : []
+  const missing = conf ? ignoredOptions(conf, 'explored') : []
   const allDiagnostics = [...diagnostics, ...missing]
   if (!conf) return print(allDiagnostics, new Map([[file, text]]))
   if (allDiagnostics.length > 0) options.tell?.(print(allDiagnostics, new Map([[file, text]])))

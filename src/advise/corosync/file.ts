@@ -5,7 +5,7 @@ import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf
 import { bytesOf } from '../../formats/input/files.ts'
 import type { Reader } from '../../formats/totem-crypto.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
-import { forNodes } from '../../runtime/control/runnable.ts'
+import { checkRunnable } from '../../runtime/control/runnable.ts'
 
 interface ReadConf {
   readonly conf: CorosyncConf | undefined
@@ -32,7 +32,7 @@ export async function loadCorosyncConf(file: string, reader: Reader = 'corosync'
 export function readConfText(text: string, file: string, reader: Reader): ReadConf {
   const read = readCorosyncConf(text, file, reader)
   if (reader === 'corosync' || !read.conf) return { ...read, text }
-  const more = forNodes(read.conf)
+  const more = checkRunnable(read.conf)
   const diagnostics = [...read.diagnostics, ...more].sort((a, b) => a.span.start - b.span.start)
   return { conf: more.some(one => one.severity === 'error') ? undefined : read.conf, diagnostics, text }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPosted } from '../../formats/cib/read-posted.ts'
+import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { plain } from '../../report/check-text.ts'
 import { checkCib } from '../cib/check.ts'
 import { cibText } from '../cib/report.ts'
@@ -25,7 +25,7 @@ test('constraints are not suspected where failures keep a resource off every nod
 
 test('assumptions take one line, and with a present fault nothing is predicted from them', async () => {
   const report = async (text: string) => {
-    const { root, diagnostics } = readPosted(text, 'status')
+    const { root, diagnostics } = readCibOrText(text, 'status')
     if (!root) throw new Error('this is no status')
     const check = await checkCib('status', root, diagnostics, { faults: 1, now: 1_700_000_000 })
     return cibText({ ...check, now: troublesIn([{ file: 'status', text }]) }, plain)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { readPosted } from '../../formats/cib/read-posted.ts'
+import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { decide } from '../../policy/decide.ts'
 import { changesOf } from '../../policy/summary.ts'
 import { statusText, troublesIn, verdictOf } from './status.ts'
@@ -137,14 +137,14 @@ test.each([
   ['with an old failed start', `${web('Started beta')}  * web start on beta returned 'error' at Tue Mar 3\n`],
   ['with an old failed stop', `${web('Started beta')}  * web stop on beta returned 'error' at Tue Mar 3\n`],
 ])('nothing is pending in a status %s', (_, text) => {
-  const { root, diagnostics } = readPosted(text, 'status')
+  const { root, diagnostics } = readCibOrText(text, 'status')
   expect(diagnostics.filter(one => one.code !== 'CB009')).toEqual([])
   expect(root && changesOf(decide(root, 1_800_000_000))).toEqual([])
 })
 
 test('a cloned group whose members are not shown is not guessed', () => {
   const text = `${byNode}Inactive Resources:\n  * Clone Set: pairs [pair]:\n    * Started: [ alpha ]\n`
-  expect(readPosted(text, 'status').diagnostics.map(one => one.code)).toContain('CB008')
+  expect(readCibOrText(text, 'status').diagnostics.map(one => one.code)).toContain('CB008')
 })
 
 test('any mixture of lines, whole or cut, is read without an exception or a gap in a sentence', () => {
@@ -160,7 +160,7 @@ test('any mixture of lines, whole or cut, is read without an exception or a gap 
       const troubles = troublesIn([{ file: 'status', text }])
       expect(statusText(troubles)).not.toMatch(/undefined|NaN/)
       for (const one of troubles) expect(one.line).toBeGreaterThan(0)
-      expect(readPosted(text.trim() || 'x', 'status').diagnostics).toBeDefined()
+      expect(readCibOrText(text.trim() || 'x', 'status').diagnostics).toBeDefined()
     },
   )
   fc.assert(mixed, { seed: 46, numRuns: 150 })

@@ -13,9 +13,9 @@ import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from
 import { Timeout } from '../../launch/processes.ts'
 import { makeTrustedFolder } from '../../os/trust.ts'
 import { standingLabels } from '../../report/status-text.ts'
-import { leftOut } from '../../runtime/control/configure.ts'
+import { ignoredOptions } from '../../runtime/control/configure.ts'
 import type { ViewStatus } from '../../runtime/groups/view-status.ts'
-import { wrongGroup } from '../../runtime/protocol/request.ts'
+import { groupNameError } from '../../runtime/protocol/request.ts'
 import { printFaults, randomFaults, readFaults, type ScriptedFault } from '../../simulate/fault-script.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
@@ -82,10 +82,10 @@ export function exitCode(result: ClusterResult & { readonly kind: 'ran' }): numb
 /** Runs all nodes of a corosync.conf on this machine, injects faults, and checks the recorded traces against the specs. */
 async function runCluster(options: ClusterOptions, progress: (line: string) => void): Promise<ClusterResult> {
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
-  const findings = renderDiagnostics([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text)
+  const findings = renderDiagnostics([...diagnostics, ...(conf ? ignoredOptions(conf) : [])], options.config, text)
   if (!conf) return { kind: 'refused', diagnostics, why: findings }
   if (findings !== '') progress(findings.trimEnd())
-  const wrong = options.views === undefined ? undefined : wrongGroup(options.views, longestViewGroup)
+  const wrong = options.views === undefined ? undefined : groupNameError(options.views, longestViewGroup)
   if (wrong !== undefined)
     return { kind: 'refused', diagnostics: [], why: `muster cluster: ${wrong.replace('"group"', '--views')}\n` }
   const seed = options.seed ?? Date.now() % 1_000_000

@@ -1,7 +1,7 @@
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import { shellWord } from '../../core/shell.ts'
 import { counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
-import { leftOut } from '../../runtime/control/configure.ts'
+import { ignoredOptions } from '../../runtime/control/configure.ts'
 import { ConfigurationError, type Spec } from '../../simulate/cluster/daemons.ts'
 import { runSchedule } from '../../simulate/cluster/run.ts'
 import type { Setup } from '../../simulate/cluster/setup.ts'
@@ -67,7 +67,7 @@ async function setupOf({ config, cib }: SimulateOptions): Promise<Setup | undefi
   if (config === undefined || cib === undefined)
     throw new ConfigurationError('--simulate takes both --config and --cib, or neither for random clusters')
   const { conf, diagnostics, text } = await loadCorosyncConf(config, 'Muster')
-  process.stderr.write(renderDiagnostics([...diagnostics, ...(conf ? leftOut(conf) : [])], config, text))
+  process.stderr.write(renderDiagnostics([...diagnostics, ...(conf ? ignoredOptions(conf) : [])], config, text))
   if (!conf) throw new ConfigurationError(`nodes cannot run ${config}`)
   const loaded = await loadCib(cib, membersOf(conf))
   process.stderr.write(loaded.findings)

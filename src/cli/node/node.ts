@@ -6,7 +6,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import {
   configureFromConf,
   configureNode,
-  leftOut,
+  ignoredOptions,
   machineConfigs,
   type Promises,
   packetSizes,
@@ -14,14 +14,14 @@ import {
 } from '../../runtime/control/configure.ts'
 import { isLoopback, readListen } from '../../runtime/control/metrics-server.ts'
 import { startLive } from '../../runtime/node/live.ts'
-import { wrongGroup } from '../../runtime/protocol/request.ts'
+import { groupNameError } from '../../runtime/protocol/request.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
-import { spokenKnet } from '../../runtime/ring/knet/settings.ts'
+import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
-import { parentConfig } from '../../runtime/satellites/parenthood.ts'
+import { parentConfig } from '../../runtime/satellites/parent-service.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
 import { exitCodeOf, type Log, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
@@ -59,10 +59,10 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (metrics === null)
     return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
-  const unused = conf ? leftOut(conf, options.corosyncIpc ? 'served' : 'run') : []
+  const unused = conf ? ignoredOptions(conf, options.corosyncIpc ? 'served' : 'run') : []
   process.stderr.write(renderDiagnostics([...diagnostics, ...unused], options.config, text))
   if (!conf) return misuse
-  const addresses = await resolveAddresses(conf.nodes, spokenKnet(conf)?.family)
+  const addresses = await resolveAddresses(conf.nodes, usableKnet(conf)?.family)
   const self = options.id ?? localNodeOf(addresses) ?? namedAsHost(conf)
   if (self === undefined || !addresses.has(self)) return fail(noSuchNode(conf, options), misuse)
   const views = viewGroup(options, conf)
@@ -185,7 +185,7 @@ function viewGroup(
   conf: CorosyncConf,
 ): ViewGroup | { readonly wrong: string } | undefined {
   if (group === undefined) return viewNodes === undefined ? undefined : { wrong: '--view-nodes requires --views' }
-  const wrong = wrongGroup(group, longestViewGroup)
+  const wrong = groupNameError(group, longestViewGroup)
   if (wrong !== undefined) return { wrong: wrong.replace('"group"', '--views') }
   if (viewNodes === undefined) return { group }
   const participants = viewNodes.split(',').map(Number)
@@ -204,7 +204,7 @@ function plaintextCheck(first: CorosyncConf): Running['objection'] {
 
 /** Whether the file chooses neither encryption nor plaintext. For knet, corosync's default applies instead. */
 function isCipherUnset(conf: CorosyncConf): boolean {
-  return !conf.totem.encrypted && !conf.totem.plain && !spokenKnet(conf)
+  return !conf.totem.encrypted && !conf.totem.plain && !usableKnet(conf)
 }
 
 function plaintextRefusal(file: string, address: string): string {

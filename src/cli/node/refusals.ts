@@ -2,7 +2,7 @@ import { readConfText } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import type { ConfSource, Loaded } from '../../runtime/control/reload.ts'
+import type { ConfSource, LoadedConf } from '../../runtime/control/reload.ts'
 import type { Nodes } from '../../runtime/node/peers.ts'
 
 /** Link errors that corosync refuses, but with which a Muster node starts after a warning. */
@@ -22,8 +22,8 @@ export function newLinkError(
 
 /** Returns the reason why a running node cannot change from one configuration to the other, if there is one. */
 export function refusedChange(
-  before: Loaded<Nodes>,
-  now: Loaded<Nodes>,
+  before: LoadedConf<Nodes>,
+  now: LoadedConf<Nodes>,
   { self, resources }: { readonly self: NodeId; readonly resources: boolean },
 ): string | undefined {
   const { conf } = now.source
@@ -46,7 +46,7 @@ function changedTransport(before: CorosyncConf, conf: CorosyncConf): string | un
 }
 
 /** Refuses a changed address. A new spelling of the same address, or a name that now resolves differently, is no change. */
-function movedNode(before: Loaded<Nodes>, now: Loaded<Nodes>): string | undefined {
+function movedNode(before: LoadedConf<Nodes>, now: LoadedConf<Nodes>): string | undefined {
   const { conf } = now.source
   for (const [i, { id }] of conf.nodes.entries())
     for (const [link, to] of addressesOf(now, id)) {
@@ -65,7 +65,7 @@ interface Address {
 }
 
 /** Returns a node's address on each link. */
-function addressesOf({ source: { conf }, nodes, wire }: Loaded<Nodes>, id: NodeId): ReadonlyMap<number, Address> {
+function addressesOf({ source: { conf }, nodes, wire }: LoadedConf<Nodes>, id: NodeId): ReadonlyMap<number, Address> {
   const links = wire.knet && conf.knet ? conf.knet.links : [{ link: 0, addresses: conf.nodes }]
   return new Map(
     links.flatMap(({ link, addresses }) => {
@@ -77,7 +77,7 @@ function addressesOf({ source: { conf }, nodes, wire }: Loaded<Nodes>, id: NodeI
 }
 
 /** With resources, the CIB must follow changes of the nodelist, and a removed node keeps its address until it has stopped. */
-function refusedWithResources(before: Nodes, { source: { conf }, nodes }: Loaded<Nodes>): string | undefined {
+function refusedWithResources(before: Nodes, { source: { conf }, nodes }: LoadedConf<Nodes>): string | undefined {
   const added = conf.nodes.findIndex(({ id }) => !before.listing.ids.has(id))
   const position = (node: number): string => positionOf(conf, `nodelist.node.${node}.nodeid`)
   if (!conf.dynamic && (added >= 0 || conf.nodes.length !== before.listing.ids.items.length))

@@ -4,10 +4,10 @@ import type { NodeId } from '../../core/machine.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../../formats/print-conf.ts'
 import { machineConfigs, settingsOf } from '../../runtime/control/configure.ts'
-import type { Configuration, ConfSource, Loaded, Reread, Wire } from '../../runtime/control/reload.ts'
+import type { Configuration, ConfSource, LoadedConf, Reread, TransportConfig } from '../../runtime/control/reload.ts'
 import type { Nodes } from '../../runtime/node/peers.ts'
 import { listingOf } from '../../runtime/resources/nodelist.ts'
-import { type Log, spokenKnet } from '../../runtime/ring/knet/settings.ts'
+import { type Log, usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
 import { membersOf } from '../shared/load-cib.ts'
@@ -17,7 +17,7 @@ import { unsafeForWatchdog } from './watchdog.ts'
 import { wireOf } from './wire.ts'
 
 export interface Running {
-  readonly first: Loaded<Nodes>
+  readonly first: LoadedConf<Nodes>
   readonly self: NodeId
   /** The value of `--authkey`. */
   readonly authkey?: readonly string[] | undefined
@@ -31,7 +31,7 @@ export interface Running {
   readonly log: Log
 }
 
-export function loaded(source: ConfSource, addresses: Nodes['addresses'], wire: Wire): Loaded<Nodes> {
+export function loaded(source: ConfSource, addresses: Nodes['addresses'], wire: TransportConfig): LoadedConf<Nodes> {
   const { conf } = source
   const { peers: _, ...totem } = machineConfigs(conf).Evs
   const names = new Map(conf.nodes.flatMap(({ id, name }) => (name === undefined ? [] : [[id, name] as const])))
@@ -48,7 +48,7 @@ export function reloadableConfiguration(running: Running): Configuration<Nodes> 
   return { first: running.first, reread: (current, text) => reread(running, current, text) }
 }
 
-async function reread(running: Running, current: Loaded<Nodes>, given: string | undefined): Promise<Reread<Nodes>> {
+async function reread(running: Running, current: LoadedConf<Nodes>, given: string | undefined): Promise<Reread<Nodes>> {
   const { first, log } = running
   const { file } = first.source.conf
   const { conf, diagnostics, text } =
@@ -58,7 +58,7 @@ async function reread(running: Running, current: Loaded<Nodes>, given: string | 
   const linkError = newLinkError(current.source, conf, diagnostics)
   if (linkError) return { refused: diagnosticLine({ ...linkError, severity: 'error' }) }
   if (given === undefined) for (const one of diagnostics) log('reload', diagnosticLine(one))
-  const overKnet = first.wire.knet !== undefined && spokenKnet(conf) !== undefined
+  const overKnet = first.wire.knet !== undefined && usableKnet(conf) !== undefined
   const wire = overKnet ? await reloadedWire(running, current, conf) : current.wire
   const read = loaded({ conf, text }, await addressesOf(current, conf, overKnet ? wire : undefined), wire)
   const refused =
@@ -80,7 +80,7 @@ async function reread(running: Running, current: Loaded<Nodes>, given: string | 
 }
 
 /** Resolves the links again; a bound link keeps its port. Throws if a name on a new or active link does not resolve. */
-async function reloadedWire({ authkey, log }: Running, current: Loaded<Nodes>, conf: CorosyncConf): Promise<Wire> {
+async function reloadedWire({ authkey, log }: Running, current: LoadedConf<Nodes>, conf: CorosyncConf): Promise<TransportConfig> {
   const bound = (link: number) => current.wire.knet?.links.find(one => one.link === link)
   const unused = current.source.conf.knet?.links.filter(({ link }) => !bound(link)).map(one => one.link) ?? []
   const { keyfiles, knet } = await wireOf(conf, authkey, log, link => unused.includes(link))
@@ -89,7 +89,7 @@ async function reloadedWire({ authkey, log }: Running, current: Loaded<Nodes>, c
 }
 
 /** With udpu only new names are resolved, so that a reload works while the name server is down. */
-async function addressesOf(current: Loaded<Nodes>, conf: CorosyncConf, wire?: Wire): Promise<Nodes['addresses']> {
+async function addressesOf(current: LoadedConf<Nodes>, conf: CorosyncConf, wire?: TransportConfig): Promise<Nodes['addresses']> {
   const overKnet = wire?.knet?.links[0]?.addresses
   if (overKnet) return overKnet
   const { source, nodes } = current
@@ -111,7 +111,7 @@ const knetOptions = 'crypto_cipher crypto_hash keyfile mcastport'
 function needingRestart(
   { first, resources, watchdog, satellites }: Running,
   now: CorosyncConf,
-  wire: Wire | undefined,
+  wire: TransportConfig | undefined,
 ): string[] {
   const before = first.source.conf
   const applied = ['ring0_addr', quorumOptions, !resources && 'name', !watchdog && totemOptions, wire && knetOptions]

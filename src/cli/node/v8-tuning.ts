@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8'
 import type { Expecting } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
-import { setHeapPolicy } from '../../runtime/host/garbage.ts'
+import { setHeapPolicy } from '../../runtime/host/heap.ts'
 
 /** V8's interrupt budget: the bytes of bytecode that a function executes before it is considered for optimisation. */
 const budgets = { usual: 67_584, idle: 8 * 67_584 } as const

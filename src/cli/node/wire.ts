@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { MIN_KEY } from '../../formats/knet/crypto.ts'
 import { readKeyFile } from '../../os/trust.ts'
-import type { Wire } from '../../runtime/control/reload.ts'
-import { type Log, resolveKnet, spokenKnet } from '../../runtime/ring/knet/settings.ts'
+import type { TransportConfig } from '../../runtime/control/reload.ts'
+import { type Log, resolveKnet, usableKnet } from '../../runtime/ring/knet/settings.ts'
 
 /** Resolves the transport and its keys. Their precedence is `--authkey`, `keyfile`, `key`, and the default key file. */
 export async function wireOf(
@@ -11,9 +11,9 @@ export async function wireOf(
   authkey: readonly string[] | undefined,
   log: Log,
   optional?: (link: number) => boolean,
-): Promise<Wire> {
+): Promise<TransportConfig> {
   const { encrypted, keyfile } = conf.totem
-  const knet = spokenKnet(conf)
+  const knet = usableKnet(conf)
   const written = encrypted && !authkey ? knet?.key : undefined
   const key = written !== undefined && Buffer.byteLength(written) + 1 >= MIN_KEY ? written : undefined
   if (key !== written)

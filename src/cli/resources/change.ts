@@ -4,7 +4,7 @@ import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type PlacementChange, placementChanges, placementLines } from '../../report/placement-changes.ts'
 import { failedOperationText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
-import { usualWaitMs } from '../../runtime/protocol/operator-requests.ts'
+import { defaultWaitMs } from '../../runtime/protocol/operator-requests.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
@@ -105,7 +105,7 @@ export function requireQuorum(live: Element): void {
 }
 
 export const timeoutMsOf = ({ timeout }: ChangeOptions): number =>
-  timeout === undefined ? usualWaitMs : timeout * 1000
+  timeout === undefined ? defaultWaitMs : timeout * 1000
 
 /** Makes a change, or predicts it, and prints the result. */
 export async function carryOut(node: Ask, change: Change, options: ChangeOptions): Promise<number> {

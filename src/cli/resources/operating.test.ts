@@ -2,7 +2,7 @@ import { statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ask, controlPath } from '../../runtime/control/control.ts'
-import type { Ended } from '../../runtime/resources/agents/operation.ts'
+import type { ActionResult } from '../../runtime/resources/agents/operation.ts'
 import { type LoneNode, loneNode } from '../../runtime/resources/operator/testing/lone-node.ts'
 import { trial } from '../../runtime/resources/testing/cib.ts'
 import { muster } from '../../testing/muster.ts'
@@ -212,7 +212,7 @@ describe('a restart', () => {
   const restart = (timeout: number) =>
     ask(controlPath(node.folder), { do: 'resources-restart', resource: 'web', timeout } as never)
   function slowStop(): void {
-    node.results.set('stop web', new Promise<Ended>(() => {}))
+    node.results.set('stop web', new Promise<ActionResult>(() => {}))
   }
 
   test('leaves the configuration as it was, and a disabled member stopped', async () => {

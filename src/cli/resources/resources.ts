@@ -1,11 +1,11 @@
 import { shellWord } from '../../core/shell.ts'
-import { readTruth } from '../../formats/cib/readings.ts'
+import { readBoolean } from '../../formats/cib/data-types.ts'
 import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { fenceHistoryText } from '../../report/fence-history-text.ts'
 import { resourcesLine, resourcesText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { sleep } from '../../runtime/host/timer.ts'
-import { value, word } from '../../runtime/protocol/cib-requests.ts'
+import { value, printableName } from '../../runtime/protocol/cib-requests.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, liveCib, nodeAt, requestTimeoutMs } from '../shared/live.ts'
@@ -165,7 +165,7 @@ function valuesOf(action: Action, pairs: readonly string[]): Record<string, stri
       const at = pair.indexOf('=')
       if (at < 1) throw new Misuse(`expected NAME=VALUE, or NAME= to delete it, found ${pair}`)
       const [name, text] = [pair.slice(0, at), pair.slice(at + 1)]
-      if (!word.accepts(name)) throw new Misuse(`${JSON.stringify(name)} is not ${word.expected}`)
+      if (!printableName.accepts(name)) throw new Misuse(`${JSON.stringify(name)} is not ${printableName.expected}`)
       if (!value.accepts(text))
         throw new Misuse(`the value of ${name} has a control character, or more than 65,536 characters`)
       return [name, text || null]
@@ -184,7 +184,7 @@ async function refuseTypos(values: Record<string, string | null>, resource: stri
 function refuseNonBooleans(values: Record<string, string | null>): void {
   for (const name of ['standby', 'maintenance']) {
     const given = values[name]
-    if (given && readTruth(given.toLowerCase()) === null)
+    if (given && readBoolean(given.toLowerCase()) === null)
       throw new Refusal(
         `The scheduler ignores the value "${given}" of ${name}: write true or false. To set it all the same, use --force`,
       )

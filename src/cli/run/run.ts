@@ -4,7 +4,7 @@ import { byName, type Shapes } from '../../core/codec.ts'
 import { textOf } from '../../core/json.ts'
 import type { Named } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
-import { messageOf, placedMessageOf } from '../../runtime/model/errors.ts'
+import { messageOf, messageWithLocation } from '../../runtime/model/errors.ts'
 import { activate, nodeOf } from '../../runtime/model/model.ts'
 import { type Log, logger, untilEnded } from '../shared/daemon.ts'
 import { type AppModule, importApp } from '../shared/load-app.ts'
@@ -92,7 +92,7 @@ async function real(model: Model, id: number, own: AppModule, options: Options):
   // The node continues if standard input ends or fails, since a service has no input.
   if (!inBackground()) forwardStdin(node, accepted, log).catch(() => {})
   const halted = (why: unknown) => {
-    log('halted', `halted: ${placedMessageOf(why)}`)
+    log('halted', `halted: ${messageWithLocation(why)}`)
     return 'halted' as const
   }
   const code = await untilEnded({ stop, ended: node.ended.then(() => 'stopped' as const, halted) }, log)

@@ -33,7 +33,7 @@ export interface LoadedCib extends Loaded {
 export async function openCib(file: string): Promise<OpenedCib> {
   // The text readers are imported on demand, since loading them takes longer than scheduling a small CIB.
   const read = async (text: string) =>
-    (isXml(text) ? readCib : (await import('../../formats/cib/read-posted.ts')).readPosted)(text, file)
+    (isXml(text) ? readCib : (await import('../../formats/cib/read-cib-or-text.ts')).readCibOrText)(text, file)
   return { root: undefined, ...(await loaded(file, 'lossy', read)) }
 }
 

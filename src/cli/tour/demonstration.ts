@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import { answerOf, type NodeProcess, Timeout } from '../../launch/processes.ts'
-import type { Status } from '../../runtime/control/narrate.ts'
+import type { Status } from '../../runtime/control/event-log.ts'
 import { sleep } from '../../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Deployment, prepareDeployment } from './deployment.ts'

@@ -1,4 +1,4 @@
-import { readScore } from './readings.ts'
+import { readScore } from './data-types.ts'
 import type { Element } from './xml.ts'
 
 /** Limits on the instances of one clone or bundle, and of all together, since the scheduler handles each instance separately. */

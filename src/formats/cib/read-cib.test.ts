@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { readInstant } from './dates.ts'
 import { digestOf } from './digest.ts'
 import { readCib } from './read-cib.ts'
-import { readMs, readNumber, readScore, readThousandths, readTruth } from './readings.ts'
+import { readMs, readNumber, readScore, readThousandths, readBoolean } from './data-types.ts'
 import { limits } from './xml.ts'
 
 /** Code, line and column of each finding. */
@@ -80,7 +80,7 @@ test('values are read as Pacemaker reads them', () => {
     -1_000_000,
     null,
   ])
-  expect(['yes', 'OFF', '1', 'maybe'].map(readTruth)).toEqual([true, false, true, null])
+  expect(['yes', 'OFF', '1', 'maybe'].map(readBoolean)).toEqual([true, false, true, null])
   expect(['10', '10s', '500ms', '2min', '1h', 'PT1M30S', 'soon'].map(readMs)).toEqual([
     10_000,
     10_000,

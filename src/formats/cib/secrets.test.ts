@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { readPosted } from './read-posted.ts'
+import { readCibOrText } from './read-cib-or-text.ts'
 import { concealing, isSecretName, masked } from './secrets.ts'
 
 test('secrets are known by their names', () => {
@@ -41,6 +41,6 @@ test('output loses the values of secret parameters, and secrets within other val
 })
 
 test('a message about a line of crm does not quote a password', () => {
-  const { diagnostics } = readPosted('primitive a Dummy\nprimitive password="my hunter2"\n', 'crm')
+  const { diagnostics } = readCibOrText('primitive a Dummy\nprimitive password="my hunter2"\n', 'crm')
   expect(diagnostics.map(one => one.message).join()).toContain('found "password=***"')
 })

@@ -1,6 +1,6 @@
 import { withoutEscapes } from '../ansi.ts'
 import { largestFile, looksLikeBooth } from '../booth/booth-conf.ts'
-import { looksLikeStatusPart, looksPosted } from '../cib/recognise.ts'
+import { looksLikeStatusPart, looksLikeCibOrText } from '../cib/recognise.ts'
 import { logLine } from '../corosync-log.ts'
 import { logTime, timeIn } from '../log-times.ts'
 import { isBzip2 } from '../packed.ts'
@@ -111,7 +111,7 @@ function forCheck(file: string): string | undefined {
   if (isMembership(file)) return 'a status'
   if (/^\s*SBD_\w+=/m.test(text)) return 'the configuration of sbd'
   if (/^\s*</.test(text)) return undefined
-  if (looksPosted(text)) return 'a configuration of Pacemaker'
+  if (looksLikeCibOrText(text)) return 'a configuration of Pacemaker'
   return isBooth(file) && /^\s*(?:site|arbitrator)\s*=/m.test(text) ? 'a booth.conf' : undefined
 }
 
@@ -123,7 +123,7 @@ export function isMembership(file: string): boolean {
   const output = text
     .replace(/^[>\s]{0,20}Operation \S+ for .*/gm, '')
     .replace(/\b(?:pcs|crm) (?:status|resource debug-\w+|stonith (?:history|status))\b.*/g, '')
-  return (part ? !looksPosted(output) : looksLikeMembership(text) && !isCib(file)) && !/^\s*totem\s*\{/m.test(text)
+  return (part ? !looksLikeCibOrText(output) : looksLikeMembership(text) && !isCib(file)) && !/^\s*totem\s*\{/m.test(text)
 }
 
 /** Whether a text has the output of corosync-quorumtool, `pvecm status` or corosync-cfgtool. */
@@ -171,7 +171,7 @@ function isCib(file: string): boolean {
   if (/^\s*<(?:\?xml[^>]*>\s*<)?!DOCTYPE cib/.test(text)) return true
   return (
     !/^[ \t]*(?:(?:totem|nodelist|quorum)\s*\{|(?:site|arbitrator)\s*=\s*"?[\d:.]+"?$)|^\{"muster":/m.test(text) &&
-    looksPosted(text)
+    looksLikeCibOrText(text)
   )
 }
 

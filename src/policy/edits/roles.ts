@@ -1,5 +1,5 @@
 import { stopped } from '../../../gen/policy/state.ts'
-import { readRole } from '../../formats/cib/readings.ts'
+import { readRole } from '../../formats/cib/data-types.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import { elementsAt } from '../elements.ts'
 import { WrongRequest } from '../wrong-request.ts'

@@ -1,7 +1,7 @@
 import { type Action, promoted } from '../../../gen/policy/state.ts'
 import { type About, nobody } from '../../../gen/policy/values.ts'
 import { readInstant } from '../../formats/cib/dates.ts'
-import { readMs, readRole, readTruth } from '../../formats/cib/readings.ts'
+import { readMs, readRole, readBoolean } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import type { Decision } from '../decide.ts'
 import { resolvedChildren } from '../document.ts'
@@ -93,7 +93,7 @@ function definitionOf(operations: readonly Element[], name: string, interval: nu
 function monitorsIn(operations: readonly Element[]): readonly Values[] {
   return operations
     .map(one => one.attributes)
-    .filter(one => one.name === 'monitor' && intervalOf(one) > 0 && readTruth(one.enabled ?? '') !== false)
+    .filter(one => one.name === 'monitor' && intervalOf(one) > 0 && readBoolean(one.enabled ?? '') !== false)
     .sort((a, b) => intervalOf(a) - intervalOf(b))
 }
 

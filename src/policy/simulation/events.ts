@@ -1,5 +1,5 @@
 import { shellWord } from '../../core/shell.ts'
-import { readTruth } from '../../formats/cib/readings.ts'
+import { readBoolean } from '../../formats/cib/data-types.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { ocf } from '../exit-codes.ts'
 import { parametersOf, settingsOf } from '../graph/configuration.ts'
@@ -88,7 +88,7 @@ export function afterEvents(
 }
 
 function truthOf(option: string, value: string): string {
-  const truth = readTruth(value)
+  const truth = readBoolean(value)
   if (truth === null) throw new WrongRequest(`${option} takes true or false, not ${value}`)
   return String(truth)
 }

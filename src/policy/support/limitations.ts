@@ -1,5 +1,5 @@
 import { promoted } from '../../../gen/policy/state.ts'
-import { readMs, readRole } from '../../formats/cib/readings.ts'
+import { readMs, readRole } from '../../formats/cib/data-types.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import { isTrue } from '../blocks.ts'
 import { type Document, documentOf } from '../document.ts'

@@ -1,4 +1,4 @@
-import { readRole, readTruth } from '../../formats/cib/readings.ts'
+import { readRole, readBoolean } from '../../formats/cib/data-types.ts'
 import { within } from '../../formats/cib/xml.ts'
 import type { Document } from '../document.ts'
 import { descendants, differs, type Limitation, unsafe } from './limitation.ts'
@@ -43,5 +43,5 @@ function isValid(name: string, value: string): boolean {
   if (['', 'default', '#default'].includes(value)) return true
   if (name === 'target-role') return Boolean(readRole(value))
   if (name === 'no-quorum-policy') return quorumPolicies.includes(value)
-  return !switches.includes(name) || typeof readTruth(value) === 'boolean'
+  return !switches.includes(name) || typeof readBoolean(value) === 'boolean'
 }

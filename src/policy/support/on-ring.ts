@@ -1,5 +1,5 @@
 import { infinity } from '../../../gen/policy/scores.ts'
-import { readScore } from '../../formats/cib/readings.ts'
+import { readScore } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { grouped } from '../lookup.ts'
 import { isRemoteConnection } from '../remotes.ts'

@@ -1,4 +1,4 @@
-import { readMs, readNumber, readTruth } from '../../formats/cib/readings.ts'
+import { readMs, readNumber, readBoolean } from '../../formats/cib/data-types.ts'
 import { within } from '../../formats/cib/xml.ts'
 import { isTrue } from '../blocks.ts'
 import type { Document } from '../document.ts'
@@ -32,7 +32,7 @@ const ignored: readonly Option[] = [
   ['dc-deadtime', value => readMs(value) !== 20_000, 'a starting cluster waits 20 s for absent nodes'],
   ['cluster-recheck-interval', value => (readMs(value) ?? Infinity) < 60_000, 'the cluster rechecks once a minute'],
   ['node-pending-timeout', nonzero, 'a member without a controller is waited for, and not fenced'],
-  ['remove-after-stop', value => readTruth(value) === true, 'the history of a stopped resource stays'],
+  ['remove-after-stop', value => readBoolean(value) === true, 'the history of a stopped resource stays'],
 ]
 
 export function optionLimitations(document: Document): readonly Limitation[] {

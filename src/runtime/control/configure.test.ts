@@ -3,7 +3,7 @@ import { key, type Value } from '../../core/value.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf.ts'
 import { corosyncMachines } from '../../specs/stacks.ts'
 import { shipped } from '../testing/specs.ts'
-import { configureFromConf, leftOut, machineConfigs } from './configure.ts'
+import { configureFromConf, ignoredOptions, machineConfigs } from './configure.ts'
 
 const { corosync, program } = await shipped()
 
@@ -97,7 +97,7 @@ describe('a configuration', () => {
 })
 
 test('unsupported options give a warning at their line', () => {
-  const found = leftOut(conf('allow_downscale: 1\ndevice {\nmodel: net\n}', 'heartbeat_failures_allowed: 1'))
+  const found = ignoredOptions(conf('allow_downscale: 1\ndevice {\nmodel: net\n}', 'heartbeat_failures_allowed: 1'))
   expect(found.map(one => [one.code, one.span.line, one.severity])).toEqual([
     ['CF022', 24, 'warning'],
     ['CF022', 4, 'warning'],

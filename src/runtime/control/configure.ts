@@ -7,7 +7,7 @@ import { groupBytes } from '../../formats/group-name.ts'
 import { latin1 } from '../../formats/totem/payload.ts'
 import { provideServices } from '../../specs/externs/services.ts'
 import { overhead } from '../ring/envelope-bytes.ts'
-import { spokenKnet } from '../ring/knet/settings.ts'
+import { usableKnet } from '../ring/knet/settings.ts'
 
 /** The values of a machine's `config` fields, by name. An unset option is `null`. */
 export type MachineConfig = Readonly<Record<string, Value>>
@@ -59,7 +59,7 @@ export function machineConfigs(
       safe: false,
       answersStaleJoins: false,
     },
-    Totempg: { wire: true, netmtu: packetSizes(conf)[spokenKnet(conf) ? 'knet' : 'udpu'] },
+    Totempg: { wire: true, netmtu: packetSizes(conf)[usableKnet(conf) ? 'knet' : 'udpu'] },
     Replicator: { comparesDigests: true },
     Sync: { services: setOf([2, 5]) },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
@@ -155,7 +155,7 @@ const notCounted =
  * Returns a warning for each option that Muster ignores. `use` is `served` if the node replaces corosync for its client libraries, and
  * `explored` for the model checker, which covers every behaviour of a quorum device.
  */
-export function leftOut(conf: CorosyncConf, use: 'run' | 'served' | 'explored' = 'run'): Diagnostic[] {
+export function ignoredOptions(conf: CorosyncConf, use: 'run' | 'served' | 'explored' = 'run'): Diagnostic[] {
   const { quorum, totem, spans } = conf
   const options: readonly (readonly [path: string, on: boolean, message: string])[] = [
     [

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import { type DeliveryParts, FrameWriter, Inbox, longestFrame } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
-import { countGarbage, noteFlood } from '../host/garbage.ts'
+import { countGarbage, noteFlood } from '../host/heap.ts'
 import { inSlice, sliceIsOver, turnHasTime } from '../host/slices.ts'
 import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../protocol/request.ts'
 import { type Consumer, maxTurnMs, type Quota } from './quota.ts'
@@ -20,7 +20,7 @@ const flushThreshold = 64 * 2 ** 10
 const dropGraceMs = 5_000
 
 /** The daemon's handlers for clients. Each client has a number that is never reused. */
-export interface Served {
+export interface ControlHandlers {
   /** No further request of the client is read until the answer is ready, so answers keep the order of the requests. */
   readonly answer: (request: Request, client: number) => Json | Promise<Json>
   readonly gone: (client: number) => void
@@ -46,7 +46,7 @@ interface Encoding {
   readonly flush: () => void
 }
 
-export function serveClient(socket: Socket, number: number, { answer, gone }: Served, quota: Quota): Client {
+export function serveClient(socket: Socket, number: number, { answer, gone }: ControlHandlers, quota: Quota): Client {
   const inbox = new Inbox()
   let encoding = lineEncoding(inbox, write)
   let framed = false

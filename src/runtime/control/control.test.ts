@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Json } from '../../trace/values.ts'
 import { readRequest } from '../protocol/request.ts'
-import { ask, type Control, follow, openControl, type Served } from './control.ts'
+import { ask, type Control, follow, openControl, type ControlHandlers } from './control.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-control-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -15,7 +15,7 @@ afterEach(async () => {
   for (const one of open.splice(0)) await one.close()
 })
 let sockets = 0
-const served = (answer: Served['answer'] = () => ({})): Served => ({ answer, gone: () => undefined })
+const served = (answer: ControlHandlers['answer'] = () => ({})): ControlHandlers => ({ answer, gone: () => undefined })
 const fresh = () => path.join(folder, `c${sockets++}`)
 
 test('only its owner can use the socket', async () => {
@@ -312,7 +312,7 @@ describe('a control socket', () => {
   test('answers in the order of the requests, also where an answer takes its time', async () => {
     const socket = fresh()
     const late = () => new Promise<{ got: string }>(resolve => setTimeout(resolve, 50, { got: 'late' }))
-    const answer: Served['answer'] = ({ do: verb }) =>
+    const answer: ControlHandlers['answer'] = ({ do: verb }) =>
       verb === 'reload' ? late() : verb === 'stop' ? Promise.reject(new Error('it failed')) : { got: verb }
     open.push(await openControl(socket, served(answer)))
     expect(await talk(socket, '{"do":"reload"}\n{"do":"status"}\n{"do":"stop"}\n{"do":"heal"}\n', 4)).toEqual([

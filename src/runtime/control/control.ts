@@ -10,15 +10,15 @@ import { isMainThread } from 'node:worker_threads'
 import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
-import { countRequest } from '../host/garbage.ts'
-import { type Client, maxLineBytes, type Served, serveClient } from './connection.ts'
+import { countRequest } from '../host/heap.ts'
+import { type Client, maxLineBytes, type ControlHandlers, serveClient } from './connection.ts'
 import { Quota } from './quota.ts'
 
 const maxClients = 64
 /** The kernel's limit for the path of a unix socket. */
 const maxPathBytes = 107
 
-export type { Served } from './connection.ts'
+export type { ControlHandlers } from './connection.ts'
 
 export interface Control {
   /** Sends one line, given without its newline, to a client if it is still connected. It never blocks. */
@@ -29,7 +29,7 @@ export interface Control {
 }
 
 /** Listens on a unix socket. A stale socket file from a killed node is replaced. Rejects if a running node listens on it. */
-export async function openControl(path: string, served: Served): Promise<Control> {
+export async function openControl(path: string, served: ControlHandlers): Promise<Control> {
   checkPath(path)
   checkTrusted(path)
   if (await isListening(path)) throw new Error(`${path}: a node is already running here`)

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
-import { countGarbage } from '../host/garbage.ts'
+import { countGarbage } from '../host/heap.ts'
 
 /** A scraper sends a line and a few headers. */
 export const maxHeaderBytes = 8_192

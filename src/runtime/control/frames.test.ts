@@ -17,7 +17,7 @@ import {
 } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
 import { readFrame } from '../protocol/request.ts'
-import { ask, type Control, openControl, type Served } from './control.ts'
+import { ask, type Control, openControl, type ControlHandlers } from './control.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-frames-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -26,7 +26,7 @@ afterEach(async () => {
   for (const one of open.splice(0)) await one.close()
 })
 let sockets = 0
-async function serve(answer: Served['answer'] = request => ({ got: request.do })) {
+async function serve(answer: ControlHandlers['answer'] = request => ({ got: request.do })) {
   const socket = path.join(folder, `f${sockets++}`)
   const gone: number[] = []
   const control = await openControl(socket, { answer, gone: one => gone.push(one) })

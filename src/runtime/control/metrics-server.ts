@@ -3,7 +3,7 @@ import { createServer as createHttpServer, type IncomingMessage, type ServerResp
 import { type AddressInfo, createServer, isIP, isIPv6, type Socket } from 'node:net'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import { type Clock, realClock } from '../host/clock.ts'
-import { countRequest } from '../host/garbage.ts'
+import { countRequest } from '../host/heap.ts'
 import { maxHeaderBytes, onFirstRequest } from './first-request.ts'
 
 export interface Listen {

@@ -1,5 +1,5 @@
 import type { QuorumStatus } from '../groups/quorum-info.ts'
-import type { Status } from './narrate.ts'
+import type { Status } from './event-log.ts'
 import type { TallyCounts } from './tally.ts'
 
 /** A snapshot of a node for one scrape. */

@@ -9,7 +9,7 @@ import type { Transport } from '../ring/udp.ts'
 import type { MachineConfig } from './configure.ts'
 
 /** The transport settings: the key files if traffic is encrypted, and the knet settings unless the transport is udpu. */
-export interface Wire {
+export interface TransportConfig {
   readonly keyfiles: readonly string[] | undefined
   readonly knet: KnetSettings | undefined
 }
@@ -20,23 +20,23 @@ export interface ConfSource {
 }
 
 /** A corosync.conf, with the settings that a running node takes from it. */
-export interface Loaded<Nodes> {
+export interface LoadedConf<Nodes> {
   readonly source: ConfSource
   /** The result of `settingsOf`. */
   readonly settings: MachineConfig
   /** The timers and limits of `Evs`. */
   readonly totem: MachineConfig
   readonly nodes: Nodes
-  readonly wire: Wire
+  readonly wire: TransportConfig
 }
 
 /** `refused` describes the error in the file and its position. */
-export type Reread<Nodes> = Loaded<Nodes> | { readonly refused: string }
+export type Reread<Nodes> = LoadedConf<Nodes> | { readonly refused: string }
 
 /** The initial configuration of a node. `reread` loads the file again, or `text` instead of it. */
 export interface Configuration<Nodes> {
-  readonly first: Loaded<Nodes>
-  readonly reread: (current: Loaded<Nodes>, text?: string) => Promise<Reread<Nodes>>
+  readonly first: LoadedConf<Nodes>
+  readonly reread: (current: LoadedConf<Nodes>, text?: string) => Promise<Reread<Nodes>>
 }
 
 export interface ReloadWatcher {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readCorosyncConf } from '../../formats/corosync-conf.ts'
-import { forNodes } from './runnable.ts'
+import { checkRunnable } from './runnable.ts'
 
 const node = (id: string, address: string) => `  node {\n    ring0_addr: ${address}\n${id}  }\n`
 const file = (totem: string, second = node('    nodeid: 2\n', '10.0.0.2')) =>
@@ -10,7 +10,7 @@ const file = (totem: string, second = node('    nodeid: 2\n', '10.0.0.2')) =>
 function refusals(text: string): string[] {
   const { conf, diagnostics } = readCorosyncConf(text, 'c.conf')
   if (!conf) throw new Error(JSON.stringify(diagnostics))
-  return forNodes(conf).flatMap(one => (one.severity === 'error' ? [`${one.code} ${one.span.line}`] : []))
+  return checkRunnable(conf).flatMap(one => (one.severity === 'error' ? [`${one.code} ${one.span.line}`] : []))
 }
 
 test.each([
@@ -27,7 +27,7 @@ test.each([
 test('a setting that Muster ignores is only a warning', () => {
   const knet = file('  crypto_cipher: aes256\n').replace('  transport: udpu\n', '')
   const { conf } = readCorosyncConf(knet, 'c.conf', 'Muster')
-  expect(conf && forNodes(conf).map(one => `${one.severity} ${one.code} ${one.span.line}`)).toEqual([
+  expect(conf && checkRunnable(conf).map(one => `${one.severity} ${one.code} ${one.span.line}`)).toEqual([
     'warning CF019 2',
     'warning CF019 3',
   ])
@@ -40,7 +40,7 @@ test('a file for knet is run as it is, with the defaults of corosync', () => {
     .replace(/ring0_addr: 10.0.0.(.)/g, '$&\n    ring1_addr: 10.0.1.$1')
   const read = (one: string) => readCorosyncConf(one, 'c.conf', 'Muster').conf
   const [conf, lacking] = [read(text), read(text.replace('ring1_addr: 10.0.1.2', ''))]
-  expect(conf && forNodes(conf)).toEqual([])
+  expect(conf && checkRunnable(conf)).toEqual([])
   expect(conf?.knet).toMatchObject({
     crypto: { cipher: 'aes256', hash: 'sha256' },
     links: [
@@ -48,7 +48,7 @@ test('a file for knet is run as it is, with the defaults of corosync', () => {
       { port: 5406, priority: 5, pingInterval: 300, pingTimeout: 600 },
     ],
   })
-  expect(lacking && forNodes(lacking).map(one => one.message)).toEqual([
+  expect(lacking && checkRunnable(lacking).map(one => one.message)).toEqual([
     'link 1 is not used: not every node has an address on it',
   ])
 })

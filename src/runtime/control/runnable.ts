@@ -2,7 +2,7 @@ import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { MAX_MESSAGE } from '../../formats/knet/frame.ts'
-import { spokenKnet, whyNotKnet } from '../ring/knet/settings.ts'
+import { usableKnet, whyNotKnet } from '../ring/knet/settings.ts'
 import { largestUdp } from './configure.ts'
 
 /** The longest delay of Node's timers. */
@@ -12,14 +12,14 @@ const minPacket = 256
 type Report = (severity: Diagnostic['severity'], code: string, paths: string, message: string, hint?: string) => void
 
 /** Reports where Muster differs from corosync: errors for settings that it cannot run, and warnings for those that it ignores. */
-export function forNodes(conf: CorosyncConf): Diagnostic[] {
+export function checkRunnable(conf: CorosyncConf): Diagnostic[] {
   const found: Diagnostic[] = []
   const start: Span = { start: 0, end: 0, line: 1, column: 1 }
   const report: Report = (severity, code, paths, message, hint) => {
     const span = paths.split(' ').flatMap(path => conf.spans.get(path) ?? [])[0] ?? start
     found.push({ severity, code, message, file: conf.file, span, ...(hint !== undefined && { hint }) })
   }
-  if (spokenKnet(conf)) checkKnetLinks(conf, report)
+  if (usableKnet(conf)) checkKnetLinks(conf, report)
   else checkUdpu(conf, report)
   checkTimers(conf, report)
   checkNodes(conf, report)

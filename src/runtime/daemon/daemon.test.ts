@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Served } from '../control/control.ts'
+import type { ControlHandlers } from '../control/control.ts'
 import type { Request } from '../protocol/request.ts'
 import { type Assembly, startDaemon } from './daemon.ts'
 import type { Service } from './service.ts'
@@ -7,7 +7,7 @@ import { realSystem, type System } from './system.ts'
 
 function stage(services: (events: string[], daemon: Assembly) => readonly Service[], failure?: Error) {
   const events: string[] = []
-  let control: Served | undefined
+  let control: ControlHandlers | undefined
   const system: System = {
     ...realSystem,
     files: { ...realSystem.files, makeFolder: () => undefined },

@@ -2,7 +2,7 @@ import { random } from '../../core/random.ts'
 import type { Node, NodeStep } from '../../core/stack.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Control, controlPath } from '../control/control.ts'
-import { listening } from '../groups/listeners.ts'
+import { signalDispatcher } from '../groups/listeners.ts'
 import { createHost, type Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
 import { openStore, type StoreOptions } from '../host/store.ts'
@@ -213,7 +213,7 @@ function openHost(
     incarnation,
     serve: services => {
       serve(services)
-      observers.push(listening(services.flatMap(({ hears }) => (hears ? [{ hears }] : []))))
+      observers.push(signalDispatcher(services.flatMap(({ hears }) => (hears ? [{ hears }] : []))))
       observers.push(...services.flatMap(one => one.observe ?? []))
     },
   }

@@ -2,7 +2,7 @@ import { rec } from '../../core/value.ts'
 import type { Groups } from '../groups/groups.ts'
 import type { Quorum } from '../groups/quorum.ts'
 import type { Views } from '../groups/views.ts'
-import { atMost, type Clock } from '../host/clock.ts'
+import { awaitWithTimeout, type Clock } from '../host/clock.ts'
 import type { Host } from '../host/host.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { Log } from './daemon.ts'
@@ -39,7 +39,7 @@ export function leaveService(host: Host, clock: Clock): Service {
     shutdown: () => {
       const leaving = new Promise<void>(resolve => (left = resolve))
       host.hear(rec({ kind: 'ShutDown' }))
-      return atMost(clock, leaveTimeout, leaving)
+      return awaitWithTimeout(clock, leaveTimeout, leaving)
     },
   }
 }

@@ -7,7 +7,7 @@ export interface Listener {
   readonly hears: (kind: string) => ((signal: Named) => void) | undefined
 }
 
-export function together(listeners: readonly Listener[]): Listener {
+export function combineListeners(listeners: readonly Listener[]): Listener {
   return {
     hears: kind => {
       const all = listeners.flatMap(one => one.hears(kind) ?? [])
@@ -20,7 +20,7 @@ export function together(listeners: readonly Listener[]): Listener {
 }
 
 /** Passes the signals of a step to their handlers, in order. This is a hot path: a busy ring emits 100,000 signals a second. */
-export function listening(listeners: readonly Listener[]): (step: NodeStep) => void {
+export function signalDispatcher(listeners: readonly Listener[]): (step: NodeStep) => void {
   const known = new Map<string, readonly ((signal: Named) => void)[]>()
 
   function handlersOf(kind: string): readonly ((signal: Named) => void)[] {

@@ -5,10 +5,10 @@ import { printStatus } from '../../report/status-text.ts'
 import { createSim } from '../../simulate/sim.ts'
 import { calmLinks } from '../../simulate/sim-net.ts'
 import { configureNode } from '../control/configure.ts'
-import { narrator } from '../control/narrate.ts'
+import { createEventLogger } from '../control/event-log.ts'
 import { clusterOf } from '../testing/cluster.ts'
 import { shipped } from '../testing/specs.ts'
-import { listening } from './listeners.ts'
+import { signalDispatcher } from './listeners.ts'
 import { type ViewStatus, viewStatus } from './view-status.ts'
 
 const { corosync } = await shipped()
@@ -23,12 +23,12 @@ function cluster(ids: readonly NodeId[]) {
   const told = new Map(
     nodes.map(node => {
       const lines: string[] = []
-      const narrated = narrator(node, ({ event, text }) => event === 'Published' && lines.push(text))
-      return [node.self, { hear: listening([narrated]), lines, node }] as const
+      const narrated = createEventLogger(node, ({ event, text }) => event === 'Published' && lines.push(text))
+      return [node.self, { hear: signalDispatcher([narrated]), lines, node }] as const
     }),
   )
   const of = (id: NodeId) =>
-    told.get(id) as { hear: ReturnType<typeof listening>; lines: string[]; node: (typeof nodes)[number] }
+    told.get(id) as { hear: ReturnType<typeof signalDispatcher>; lines: string[]; node: (typeof nodes)[number] }
   const sim = createSim({
     nodes,
     seed: 1,

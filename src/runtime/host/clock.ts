@@ -32,7 +32,7 @@ export function every(clock: Clock, ms: number, fire: () => void): () => void {
 }
 
 /** Resolves with the result of `event`, or with `undefined` after `ms`. */
-export function atMost<T>(clock: Clock, ms: number, event: Promise<T>): Promise<T | undefined> {
+export function awaitWithTimeout<T>(clock: Clock, ms: number, event: Promise<T>): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
     const cancel = clock.after(ms, () => resolve(undefined))
     event.finally(cancel).then(resolve, reject)

@@ -1,5 +1,5 @@
 import type { Clock } from '../host/clock.ts'
-import { countRequest } from '../host/garbage.ts'
+import { countRequest } from '../host/heap.ts'
 import type { Library } from './library.ts'
 import { MalformedRequest, message, Request } from './wire.ts'
 

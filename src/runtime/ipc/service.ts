@@ -4,7 +4,7 @@
  */
 import { constants } from 'node:os'
 import type { Service } from '../daemon/service.ts'
-import { sparing } from '../host/sparing.ts'
+import { rateLimitedWarn } from '../host/rate-limit.ts'
 import { cfgLibrary } from './cfg/service.ts'
 import { cmapLibrary } from './cmap/service.ts'
 import { createConnections } from './connection.ts'
@@ -28,7 +28,7 @@ export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
   const libraries = [cmap, cfgLibrary(context, cmap.store), cpgLibrary(context), quorumLibrary()]
   if (ring) libraries.push(votequorumLibrary(host, ring.quorum))
 
-  const warn = sparing(text => daemon.log('ipc', text), daemon.system.clock)
+  const warn = rateLimitedWarn(text => daemon.log('ipc', text), daemon.system.clock)
 
   function admit(uid: number, gid: number): number {
     const allowed = uid === 0 || gid === 0 || cmap.allows(uid, gid)

@@ -13,7 +13,7 @@ export function messageOf(thrown: unknown): string {
 const ownCode = new URL('../../..', import.meta.url).href
 
 /** The error's message, preceded by the innermost stack frame in the user's code, if there is one. */
-export function placedMessageOf(thrown: unknown): string {
+export function messageWithLocation(thrown: unknown): string {
   const frames = (thrown instanceof Error && thrown.stack?.match(/file:\/\/\S+:\d+:\d+/g)) || []
   const frame = frames.find(one => !one.startsWith(ownCode) && !one.includes('/node_modules/'))
   return `${frame ? `${path.relative('.', fileURLToPath(frame))}: ` : ''}${messageOf(thrown).trim()}`

@@ -7,7 +7,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { Node, NodeStep } from '../../core/stack.ts'
 import { List, rec, setOf } from '../../core/value.ts'
 import { PortError } from '../host/host.ts'
-import { signalOf, signalsLeaving } from '../host/signals.ts'
+import { signalOf, outputSignals } from '../host/signals.ts'
 import { messageOf } from './errors.ts'
 
 /** The signals between a stack and the membership under it (src/docs/reference/language.md, "Views"). */
@@ -29,7 +29,7 @@ export const ringCodec = jsonCodec([Evs])
 
 /** Translates the multicasts in a step of the model's stack into signals for the ring. */
 export function signalsToRing(views: ViewSignals, step: NodeStep): Named[] {
-  return signalsLeaving(step)
+  return outputSignals(step)
     .filter(signal => signal.kind === views.multicast.name)
     .map(signal => {
       const body = rec({ kind: 'Packet', pieces: List.of(textOf(views.multicast, signal)), goesOn: 0, continues: 0 })
@@ -40,7 +40,7 @@ export function signalsToRing(views: ViewSignals, step: NodeStep): Named[] {
 
 /** Translates the views and deliveries in a step of the ring into signals for the model's stack. */
 export function signalsFromRing(views: ViewSignals, step: NodeStep): Named[] {
-  return (signalsLeaving(step) as (Installed | Delivered)[]).flatMap(signal => {
+  return (outputSignals(step) as (Installed | Delivered)[]).flatMap(signal => {
     if (signal.kind === 'Installed')
       return [
         signalOf(views.installed, [signal.ring, signal.members]),

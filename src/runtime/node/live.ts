@@ -1,10 +1,10 @@
-import type { Status } from '../control/narrate.ts'
+import type { Status } from '../control/event-log.ts'
 import { type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
 import { realSystem } from '../daemon/system.ts'
 import type { Request } from '../protocol/request.ts'
 import { withCurrentCib } from '../resources/migration.ts'
-import { type Parenthood, parentService } from '../satellites/parenthood.ts'
+import { type ParentOptions, parentService } from '../satellites/parent-service.ts'
 import { createPeers, type PeerOptions, type Peers } from './peers.ts'
 import * as service from './services.ts'
 import { openStatusPage, recentEvents, type StatusPageOptions } from './status-page.ts'
@@ -20,7 +20,7 @@ interface LiveOptions
     service.ResourceOptions,
     service.IpcOptions {
   /** The settings of a node that is a parent of satellites. */
-  readonly parenthood?: Parenthood
+  readonly parenthood?: ParentOptions
 }
 
 /** The services receive signals in this order, and shut down in the reverse order. */

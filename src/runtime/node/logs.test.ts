@@ -10,9 +10,9 @@ import { tellsEvent } from '../../logs/timeline/read.ts'
 import { muster } from '../../logs/timeline/wordings/muster.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { fencing } from '../resources/fencing.ts'
-import type { Surroundings } from '../resources/surroundings.ts'
+import type { ResourceContext } from '../resources/context.ts'
 import { cib, clusterIn, job, meta, trial } from '../resources/testing/cib.ts'
-import { endedText } from '../resources/words.ts'
+import { resultText } from '../resources/log-texts.ts'
 import { decisionLog, memberLog } from './logs.ts'
 
 const device = '<primitive id="power" class="stonith" type="fence_test"/>'
@@ -56,11 +56,11 @@ test('a failed stop is logged as the reason for the fencing', () => {
 })
 
 test('muster conform reads the lines on operations, members and fencing as what they are', () => {
-  const around = { cluster: () => cluster, here: () => 0 } as Surroundings
+  const around = { cluster: () => cluster, here: () => 0 } as ResourceContext
   const lines = [
-    endedText(job('web', 'stop'), { status: 0, code: 0 }),
-    endedText(job('web', 'start'), { status: 0, code: 5 }),
-    endedText(failed[0], { status: 0, code: 7 }),
+    resultText(job('web', 'stop'), { status: 0, code: 0 }),
+    resultText(job('web', 'start'), { status: 0, code: 5 }),
+    resultText(failed[0], { status: 0, code: 7 }),
     ...linesOf(
       log => memberLog(() => 'beta', log),
       { kind: 'Regular', members: setOf([2]) },

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import { masked } from '../../formats/cib/secrets.ts'
-import type { Status } from '../control/narrate.ts'
+import type { Status } from '../control/event-log.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
 import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../resources/status.ts'
 

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { metricsText } from '../control/metrics.ts'
-import { narrator, type Status } from '../control/narrate.ts'
+import { createEventLogger, type Status } from '../control/event-log.ts'
 import { type Configuration, type Reloader, reloader } from '../control/reload.ts'
 import { createTally } from '../control/tally.ts'
 import { cfgService } from '../daemon/cfg.ts'
@@ -25,7 +25,7 @@ import type { WatchdogDevice } from '../resources/watchdog/device.ts'
 import { watchdogService } from '../resources/watchdog/service.ts'
 import type { Transport } from '../ring/udp.ts'
 import { nodeLists } from '../satellites/listing.ts'
-import type { ParentService } from '../satellites/parenthood.ts'
+import type { ParentService } from '../satellites/parent-service.ts'
 import { steeringService } from '../satellites/steering.ts'
 import { decisionLog, memberLog } from './logs.ts'
 import type { Nodes, Peers } from './peers.ts'
@@ -135,7 +135,7 @@ export const metrics: NodeService = ({ node, daemon, transport, peers, votes }) 
 }
 
 export const ringStatus: NodeService = ({ node, daemon, host }) => {
-  const { hears, status } = narrator(node, ({ event, text }) => daemon.log(event, text))
+  const { hears, status } = createEventLogger(node, ({ event, text }) => daemon.log(event, text))
   return [{ hears, status: () => status(host.state()) }]
 }
 

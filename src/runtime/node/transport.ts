@@ -10,7 +10,7 @@ import { createEnvelope, type EnvelopeOptions } from '../ring/envelope.ts'
 import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Cipher } from '../ring/sealing.ts'
 import type { Transport, UdpOptions } from '../ring/udp.ts'
-import type { ParentService } from '../satellites/parenthood.ts'
+import type { ParentService } from '../satellites/parent-service.ts'
 
 export interface TransportOptions {
   readonly node: Node

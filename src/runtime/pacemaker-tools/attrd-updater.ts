@@ -1,4 +1,4 @@
-import { readMs } from '../../formats/cib/readings.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import { exit, ToolError } from './exit.ts'
 import { defineTool, findNode, lastOf, literal, type Tool } from './tool.ts'
 

@@ -1,4 +1,4 @@
-import { readScore } from '../../formats/cib/readings.ts'
+import { readScore } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element } from '../../formats/cib/xml.ts'
 import type { Status } from '../../policy/simulation/cluster-status.ts'
 import { codeTexts } from '../resources/agents/operation.ts'

@@ -13,7 +13,7 @@ import { machineState } from '../resources/machines.ts'
 import type { RequestsOptions } from '../resources/requests.ts'
 import { isIdle } from '../resources/status.ts'
 import { withStatus } from '../resources/status-xml.ts'
-import { type Surroundings, seconds } from '../resources/surroundings.ts'
+import { type ResourceContext, seconds } from '../resources/context.ts'
 import { exit, ToolError } from './exit.ts'
 import { fileTarget, runTool } from './run-tool.ts'
 import type { ClusterNode, LiveCluster, Output, Target } from './tool.ts'
@@ -27,7 +27,7 @@ export function withTools(
   handlers: Handlers,
   editor: Editor,
   { node, state }: RequestsOptions,
-  { cluster, system }: Surroundings,
+  { cluster, system }: ResourceContext,
 ): Handlers {
   const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
   const trees = new WeakMap<Configuration, Element>()

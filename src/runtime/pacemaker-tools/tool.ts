@@ -1,4 +1,4 @@
-import { readMs } from '../../formats/cib/readings.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Request } from '../protocol/request.ts'

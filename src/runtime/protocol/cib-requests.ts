@@ -11,7 +11,7 @@ const change = {
   dryRun: optional(flag),
   checkAgents: optional(flag),
 }
-export const word = text('a name of up to 255 printable characters', /^[^\p{C}]{1,255}$/u)
+export const printableName = text('a name of up to 255 printable characters', /^[^\p{C}]{1,255}$/u)
 export const value = text(
   'a text that XML can hold, up to 65,536 characters',
   /^(?:[\t\n\r]|[^\p{Cc}\p{Cs}\ufffe\uffff]){0,65536}$/u,
@@ -27,8 +27,8 @@ export const cibVerbs = {
   'cib-attribute': {
     section: text('nodes, crm_config, rsc_defaults or op_defaults', /^(?:nodes|crm_config|(?:rsc|op)_defaults)$/),
     node: optional(text('a node name or id')),
-    set: optional(word),
-    name: word,
+    set: optional(printableName),
+    name: printableName,
     value: nullable(value),
   },
   /** Refused if the CIB's ACLs apply to this user. */

@@ -1,4 +1,4 @@
-import { epoch, value, word } from './cib-requests.ts'
+import { epoch, value, printableName } from './cib-requests.ts'
 import { type Field, flag, integer, optional, text, type Verbs } from './fields.ts'
 
 const editActions = [
@@ -17,7 +17,7 @@ const values: Field<Readonly<Record<string, string | null>>> = {
   expected: `an object of 1 to ${maxValues} names, each with ${value.expected}, or null`,
   accepts: (given): given is Record<string, string | null> => {
     const pairs = typeof given === 'object' && given !== null && !Array.isArray(given) ? Object.entries(given) : []
-    const isPair = ([name, one]: [string, unknown]) => word.accepts(name) && (one === null || value.accepts(one))
+    const isPair = ([name, one]: [string, unknown]) => printableName.accepts(name) && (one === null || value.accepts(one))
     return pairs.length > 0 && pairs.length <= maxValues && pairs.every(isPair)
   },
 }
@@ -31,7 +31,7 @@ export const operatorVerbs = {
   /** One change of the CIB. `null` deletes a value. */
   'resources-edit': {
     action,
-    resource: optional(word),
+    resource: optional(printableName),
     node,
     promoted: optional(flag),
     values: optional(values),
@@ -41,10 +41,10 @@ export const operatorVerbs = {
   /** Answers when the cluster has reacted to all earlier requests, and is idle. */
   'resources-wait': { timeout },
   /** Answers when the resource is active again. The restart continues if the client disconnects. */
-  'resources-restart': { resource: word, node, timeout, dryRun: optional(flag) },
+  'resources-restart': { resource: printableName, node, timeout, dryRun: optional(flag) },
 } satisfies Verbs
 
-export const usualWaitMs = 600_000
+export const defaultWaitMs = 600_000
 
 export const fenceVerbs = {
   fence: { node: text('a node name or id', /^.{1,255}$/), action: optional(text('reboot or off', /^(?:reboot|off)$/)) },

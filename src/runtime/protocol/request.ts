@@ -248,7 +248,7 @@ function readCut({ nodes, direction = 'both' }: Record<string, unknown>, bad: Ba
 }
 
 function readJoin({ group, pid }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  const wrong = wrongGroup(group, longestGroup)
+  const wrong = groupNameError(group, longestGroup)
   if (wrong !== undefined) return bad(wrong, 'group')
   if ((group as string).startsWith(viewPrefix)) return bad(`"group" may not begin with ${viewPrefix}`, 'group')
   if (!isNumber32(pid)) return bad('"pid" must be an integer from 1 to 4294967295', 'pid')
@@ -256,7 +256,7 @@ function readJoin({ group, pid }: Record<string, unknown>, bad: Bad): Request | 
 }
 
 /** Returns an error message if the group name is invalid. */
-export function wrongGroup(group: unknown, longest: number): string | undefined {
+export function groupNameError(group: unknown, longest: number): string | undefined {
   const bytes = typeof group === 'string' && group.length <= longest ? groupBytes(group) : Buffer.alloc(0)
   if (!bytes) return '"group" contains an invalid character'
   return bytes.length === 0 || bytes.length > longest ? `"group" must be a name of 1 to ${longest} bytes` : undefined
@@ -271,7 +271,7 @@ function readSend(verb: 'send' | 'view-send', { bodies }: Record<string, unknown
 }
 
 function readViewJoin({ group, remembers }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  const wrong = wrongGroup(group, longestViewGroup)
+  const wrong = groupNameError(group, longestViewGroup)
   if (wrong !== undefined) return bad(wrong, 'group')
   const join = { do: 'view-join', group: group as string } as const
   if (remembers === undefined) return join

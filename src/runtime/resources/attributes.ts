@@ -10,11 +10,11 @@ import { decrypted, encrypted } from '../../trace/encrypted.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { atMost } from '../host/clock.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
 import type { Request } from '../protocol/request.ts'
 import { nameIn } from './cluster.ts'
 import { machineState } from './machines.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 
 /** `value` is the latest value. `written` is the one that the scheduler sees: it lags by `dampen` ms, and is null if `private`. */
 export type TransientAttribute = {
@@ -52,7 +52,7 @@ const reserved = /^(?:#(?!health)|shutdown$|fail-count-|last-failure-)/
 /** Turns requests of the control socket into those of `spec/cluster/attributes.mu`. */
 export function attributeRequests(
   { node, state }: { readonly node: Node; readonly state: () => NodeState },
-  { cluster, hear, system }: Surroundings,
+  { cluster, hear, system }: ResourceContext,
 ): Listener & { readonly requests: Handlers } {
   const waiting = new Map<number, (result: UpdateResult) => void>()
   let count = 0
@@ -77,7 +77,7 @@ export function attributeRequests(
     const assignment = assignmentOf(target, request)
     const update = rec({ node: target, name, assignment, private: request.private === true, dampen })
     hear(rec({ kind: 'UpdateAttribute', id, update }))
-    const result = await atMost(system.clock, timeoutMs, answer)
+    const result = await awaitWithTimeout(system.clock, timeoutMs, answer)
     waiting.delete(id)
     if (result === 'TooMany') return { error: `a node can have at most ${mostAttributes} transient attributes` }
     // Pacemaker also accepts attributes for an offline node, and erases them when the node joins.

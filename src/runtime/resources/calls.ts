@@ -8,7 +8,7 @@ import type { Values } from '../../policy/graph/configuration.ts'
 import { actionAt, resourceAt } from '../../policy/lookup.ts'
 import { nodeNames } from '../../policy/nodes.ts'
 import { longestStartDelay } from '../../policy/support/limitations.ts'
-import { codes, type Ended, foundActive, type Operation, statuses } from './agents/operation.ts'
+import { codes, type ActionResult, foundActive, type Operation, statuses } from './agents/operation.ts'
 import { configurationOf } from './configuration.ts'
 import { instanceOf, parametersOf, startParametersOf } from './operations.ts'
 
@@ -18,7 +18,7 @@ export interface AgentCalls {
   readonly set: (job: Job, call: Call) => void
   /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
   readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
-  readonly ended: (operation: Operation, result: Ended) => void
+  readonly ended: (operation: Operation, result: ActionResult) => void
   /** The call whose parameters the resource is, or may be, running with. */
   readonly activeCall: (instance: Instance) => Operation | undefined
 }
@@ -153,7 +153,7 @@ export function unplannedCall(cluster: Cluster, host: number, job: Job): Call {
 }
 
 /** Whether the resource has the parameters of this call afterwards. Even a failed start may have left it partly active. */
-export function setsParameters(task: string, result?: Ended): boolean {
+export function setsParameters(task: string, result?: ActionResult): boolean {
   if (task === 'reload-agent') return result?.status === statuses.done && result.code === codes.ok
   return task === 'start' || task === 'migrate_from'
 }

@@ -3,7 +3,7 @@ import type { Announced } from '../../../gen/cluster.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 import { limitationNotes } from './unsupported.ts'
 
 const changes: readonly string[] = ['Loaded', 'Synchronized', 'Reconfigured']
@@ -19,7 +19,7 @@ const withoutPosition = (note: string): string => note.replace(/:\d+:\d+/, '')
  * Logs the unsupported features that are new in each CIB, and copies its XML to the state folder for the operator, since the state file
  * has it encrypted. Muster never reads that copy.
  */
-export function currentCib(folder: string, { cluster, system, log }: Surroundings): Listener {
+export function currentCib(folder: string, { cluster, system, log }: ResourceContext): Listener {
   const file = path.join(folder, 'current-cib.xml')
   let last: string | undefined
   let written: string | undefined

@@ -8,7 +8,7 @@ import { actionAt, actionsFor, hostName, resourceAt } from '../../policy/lookup.
 import { longName } from '../../policy/names.ts'
 import { changeOf } from '../../policy/summary.ts'
 import { rejectionsOf } from '../../policy/why/comparison.ts'
-import { endedText } from './words.ts'
+import { resultText } from './log-texts.ts'
 
 /** Limits the log lines of one transition, since the token waits while they are formatted. */
 const maxExplained = 50
@@ -49,7 +49,7 @@ function failureLines(work: Work_, id: number, here: number): string[] {
     const counted = work.cib.nodes.at(host)?.failures.items
     const reason = counted?.find(one => one.name === name && one.task === task && one.interval === interval)?.reason
     const { count } = failuresOn(work, id, host)
-    const text = endedText({ name, task, interval, expected } as Job, { status, code, ...(reason && { reason }) })
+    const text = resultText({ name, task, interval, expected } as Job, { status, code, ...(reason && { reason }) })
     const limit = threshold < infinity ? ` of ${threshold}` : ''
     return [
       ...(host === here || text === undefined ? [] : [`on ${node}, ${text}`]),

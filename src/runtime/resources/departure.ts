@@ -5,13 +5,13 @@ import { setOf } from '../../core/value.ts'
 import { departureFile, printDeparture } from '../daemon/departure-record.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 
 /**
  * Records the resources that a clean shutdown leaves active, for the ticket member on this machine. Without the record, that member
  * assumes that resources are active, so a failed write is safe. The previous record is renamed before any resource can start.
  */
-export function departureRecorder(folder: string, controller: () => ControllerState, context: Surroundings): Listener {
+export function departureRecorder(folder: string, controller: () => ControllerState, context: ResourceContext): Listener {
   const { system, here, log } = context
   const file = path.join(folder, departureFile)
   if (system.files.size(file) !== undefined) {

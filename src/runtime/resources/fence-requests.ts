@@ -3,13 +3,13 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Service } from '../daemon/service.ts'
-import { atMost } from '../host/clock.ts'
-import { printable } from './agents/ended.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
+import { printable } from './agents/results.ts'
 import { nameIn } from './cluster.ts'
 import { fenceHistoryOf } from './fence-history.ts'
 import { machineState } from './machines.ts'
 import type { Requests, RequestsOptions } from './requests.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 
 const timeoutMs = 300_000
 const lateMs = 15_000
@@ -33,7 +33,7 @@ function answerTo(name: string, outcome: FenceOutcome | undefined): Json {
 /** Handles an operator's requests for fencing and for the fencing history, with `spec/cluster/fence-history.mu`. */
 export function fenceRequests(
   { node, state }: RequestsOptions,
-  { cluster, hear, system: { clock } }: Surroundings,
+  { cluster, hear, system: { clock } }: ResourceContext,
   order: Requests['order'],
 ): Required<Pick<Service, 'hears' | 'requests'>> {
   const waiting = new Map<NodeId, (outcome: FenceOutcome) => void>()
@@ -50,7 +50,7 @@ export function fenceRequests(
       // The target may be off before it has acknowledged the order.
       const begun = machineState(node, state(), 'FenceHistory')?.awaited.has(target)
       if (typeof ordered === 'object' && 'error' in ordered && !begun) return ordered
-      const result = await atMost(clock, timeoutMs, outcome)
+      const result = await awaitWithTimeout(clock, timeoutMs, outcome)
       if (result !== 'Interrupted' || !(await isRecorded(target, known))) return answerTo(name, result)
       return action === 'reboot' ? { done: true } : { error: `${name} was fenced, but has joined the cluster again` }
     } finally {

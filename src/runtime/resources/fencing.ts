@@ -18,15 +18,15 @@ import { type Fencing, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { entryIn, nameIn } from './cluster.ts'
 import { parametersOf } from './operations.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 import { type ActionsOf, topologyOf } from './topology.ts'
-import { fencingCause } from './words.ts'
+import { fencingCause } from './log-texts.ts'
 
 const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
 const actions: readonly Fencing['action'][] = ['off', 'on', 'list', 'status']
 
 /** Calls the devices that the machine `Fencer` names, and logs the results. */
-export function fencing({ cluster, here, executor, hear, log }: Surroundings): Listener {
+export function fencing({ cluster, here, executor, hear, log }: ResourceContext): Listener {
   const actionsOf = readingMetadata(executor)
   const nameOf = (node: NodeId): string => nameIn(cluster(), node)
   let selfFencing: SelfFencing['nodes'] | undefined

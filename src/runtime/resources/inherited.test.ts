@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Inherited } from '../../../gen/cluster.ts'
 import type { Operation } from './agents/operation.ts'
 import { inheritance } from './inherited.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 import { cib, clusterIn, job, meta, trial } from './testing/cib.ts'
 
 const withAddress = (ip: string) => clusterIn(cib(trial('web', meta({ ip }, 'instance_attributes'))))
@@ -26,7 +26,7 @@ function daemon(disk: { text?: string }, cluster = first) {
     log: () => {},
     hear: (signal: Inherited) => inputs.push(signal),
     system: { files, clock: { after: () => () => {} } },
-  } as unknown as Surroundings)
+  } as unknown as ResourceContext)
   made.announce()
   return { ...made, probes: inputs.flatMap(one => [...one.probes]) }
 }

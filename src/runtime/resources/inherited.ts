@@ -3,10 +3,10 @@ import { type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import { replaceFile } from '../host/files.ts'
-import { codes, type Ended, foundActive, type Operation, statuses } from './agents/operation.ts'
+import { codes, type ActionResult, foundActive, type Operation, statuses } from './agents/operation.ts'
 import { setsParameters } from './calls.ts'
 import { instanceOf, parametersOf } from './operations.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 
 /**
  * Resources outlive a daemon that is killed, or stopped in maintenance mode. If the CIB drops or changes one meanwhile, only the
@@ -17,7 +17,7 @@ export interface Inheritance {
   readonly announce: () => void
   readonly probeOf: (job: Job) => Operation | undefined
   /** Called before each agent call, and again with its result. */
-  readonly note: (job: Job, operation: Operation, result?: Ended) => void
+  readonly note: (job: Job, operation: Operation, result?: ActionResult) => void
   readonly close: () => void
 }
 
@@ -35,7 +35,7 @@ interface Entry {
 const coalescingMs = 200
 const maxBytes = 16 * 1024 * 1024
 
-export function inheritance(folder: string, context: Surroundings): Inheritance {
+export function inheritance(folder: string, context: ResourceContext): Inheritance {
   const { cluster, here } = context
   return inheritanceOf(folder, context, ({ name }) => JSON.stringify([...parametersOf(cluster(), here(), name)].sort()))
 }
@@ -43,7 +43,7 @@ export function inheritance(folder: string, context: Surroundings): Inheritance 
 /** `configuredNow` is a text that changes with the parameters of the resource. */
 export function inheritanceOf(
   folder: string,
-  { hear, log, system }: Pick<Surroundings, 'hear' | 'log' | 'system'>,
+  { hear, log, system }: Pick<ResourceContext, 'hear' | 'log' | 'system'>,
   configuredNow: (job: Job) => string,
 ): Inheritance {
   const file = path.join(folder, 'active-resources.json')
@@ -79,7 +79,7 @@ export function inheritanceOf(
     }
   }
 
-  function note(job: Job, { resource, parameters, meta }: Operation, result?: Ended): void {
+  function note(job: Job, { resource, parameters, meta }: Operation, result?: ActionResult): void {
     if (job.class === 'stonith' || job.interval > 0) return
     const probed = job.task === 'monitor'
     const inactive =

@@ -2,15 +2,15 @@ import { failed, type Instance } from '../../../gen/cluster/outcomes.ts'
 import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
-import { type Listener, together } from '../groups/listeners.ts'
+import { type Listener, combineListeners } from '../groups/listeners.ts'
 import { foundActive, type Operation, undegraded } from './agents/operation.ts'
 import { type AgentCalls, createCalls } from './calls.ts'
 import type { Inheritance } from './inherited.ts'
 import { agentMetadata } from './metadata.ts'
 import { instanceOf } from './operations.ts'
-import { type Surroundings, seconds } from './surroundings.ts'
+import { type ResourceContext, seconds } from './context.ts'
 import { createThrottle, isUrgent } from './throttle.ts'
-import { degradedText, endedText } from './words.ts'
+import { degradedText, resultText } from './log-texts.ts'
 
 interface Jobs extends Listener {
   /** Drops the jobs that have not begun. */
@@ -21,7 +21,7 @@ interface Jobs extends Listener {
 const maxReasonLength = 256
 
 /** Runs the jobs of a ring node, and reports their results to the controller. */
-export function jobs(context: Surroundings, inherited?: Inheritance): Jobs {
+export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
   const { cluster, here, hear } = context
   const calls = createCalls(cluster, here)
   const { metadataOf, ...runner } = jobRunner(context, calls, inherited, 'settles')
@@ -47,12 +47,12 @@ export function jobs(context: Surroundings, inherited?: Inheritance): Jobs {
     },
     CompareParameters: signal => void compare(signal as CompareParameters),
   }
-  return { ...together([{ hears: kind => signalHandlers[kind] }, runner]), close: runner.close }
+  return { ...combineListeners([{ hears: kind => signalHandlers[kind] }, runner]), close: runner.close }
 }
 
 /** Runs the jobs of the machine `Executor`. With `never settles`, an agent that expects settling stops gets no notice of a local start. */
 export function jobRunner(
-  { executor, hear, log, system }: Omit<Surroundings, 'cluster' | 'here'>,
+  { executor, hear, log, system }: Omit<ResourceContext, 'cluster' | 'here'>,
   calls: AgentCalls,
   inherited: Inheritance | undefined,
   stops: 'settles' | 'never settles',
@@ -78,7 +78,7 @@ export function jobRunner(
     const { status, code } = ended
     calls.ended(operation, ended)
     inherited?.note(job, operation, ended)
-    const text = endedText(job, ended)
+    const text = resultText(job, ended)
     if (text !== undefined) log('resource', text)
     const monitor = `${resource} ${interval}`
     if (interval > 0 && foundActive(ended) && degraded.has(monitor) !== (undegraded(code) !== code)) {

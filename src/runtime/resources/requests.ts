@@ -12,7 +12,7 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, type Value } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { atMost } from '../host/clock.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
 import type { ResourceRequest } from '../protocol/request.ts'
 import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
@@ -21,7 +21,7 @@ import { entryIn, type Member, nameIn } from './cluster.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
 import { type ResourceStatus, resourcesStatus } from './status.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 import { versionNotes } from './versions.ts'
 
 export interface Requests extends Listener {
@@ -47,7 +47,7 @@ const timeoutMs = 15_000
 const unconfirmed = 'the request was not confirmed by all members, and may still take effect: check, and try again'
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
-export function createRequests({ node, state, members }: RequestsOptions, context: Surroundings): Requests {
+export function createRequests({ node, state, members }: RequestsOptions, context: ResourceContext): Requests {
   const { cluster, hear, system } = context
   const waiting = new Map<number, (done: boolean | 'stale') => void>()
   /** For each ticket, the last completed request and the ring on which it completed. */
@@ -64,7 +64,7 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
     const { quorate: wasQuorate, ring } = controller()
     const answer = new Promise<boolean | 'stale'>(resolve => waiting.set(id, resolve))
     hear(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
-    const done = await atMost(system.clock, timeoutMs, answer)
+    const done = await awaitWithTimeout(system.clock, timeoutMs, answer)
     waiting.delete(id)
     if (done === 'stale') return { error: 'the CIB has changed meanwhile', stale: true }
     if (done) return { done }

@@ -3,7 +3,7 @@ import type { Cluster } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
-import type { Ended, Fencing, Operation } from './agents/operation.ts'
+import type { ActionResult, Fencing, Operation } from './agents/operation.ts'
 import { createResources, type Resources } from './resources.ts'
 import { cib, clusterIn, job, members, trial } from './testing/cib.ts'
 
@@ -12,7 +12,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
   const inputs: Named[] = []
   const logged: string[] = []
   const asked: (Operation | Fencing)[] = []
-  const answers: { run: Ended; fence: Ended } = { run: { status: 0, code: 0 }, fence: { status: 0, code: 0 } }
+  const answers: { run: ActionResult; fence: ActionResult } = { run: { status: 0, code: 0 }, fence: { status: 0, code: 0 } }
   let cluster: Cluster = clusterIn(text)
   const node = { self: 1, stack: { name: 'S', machines: [{ name: 'Controller' }] } } as unknown as Node
   const controller = {

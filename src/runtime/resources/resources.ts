@@ -5,10 +5,10 @@ import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
-import { type Listener, together } from '../groups/listeners.ts'
+import { type Listener, combineListeners } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
 import type { ResourceRequest } from '../protocol/request.ts'
-import { printable } from './agents/ended.ts'
+import { printable } from './agents/results.ts'
 import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
@@ -31,7 +31,7 @@ import { dispatching } from './remote/dispatch.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { siteRequests } from './site-requests.ts'
-import { type Surroundings, seconds } from './surroundings.ts'
+import { type ResourceContext, seconds } from './context.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -53,7 +53,7 @@ export type WithTools = (
   handlers: Handlers,
   editor: Editor,
   options: RequestsOptions,
-  context: Surroundings,
+  context: ResourceContext,
 ) => Handlers
 
 interface ResourcesOptions extends RequestsOptions {
@@ -118,7 +118,7 @@ export function createResources(options: ResourcesOptions): Resources {
   }
 
   return {
-    ...together([
+    ...combineListeners([
       { hears: kind => signalHandlers[kind] },
       requests,
       attributes,

@@ -9,7 +9,7 @@ import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { nameIn } from './cluster.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { ResourceContext } from './context.ts'
 
 const revisionText = ({ epoch, ring }: Revision): string => `epoch ${epoch} (ring ${ringName(ring)})`
 const fileOf = ({ epoch, ring }: Revision): string => `discarded-cib-${ringName(ring)}-${epoch}.xml`
@@ -22,7 +22,7 @@ export function conflictText(node: string, revision: Revision): string {
 }
 
 /** Logs each change of the CIB, and writes the version that lost a conflict to the state folder. */
-export function revisionLog(folder: string, { cluster, system, log }: Surroundings): Listener {
+export function revisionLog(folder: string, { cluster, system, log }: ResourceContext): Listener {
   function keep({ configuration: lost }: Discarded): void {
     const file = path.join(folder, fileOf(lost.lineage.at(0) as Revision))
     const commands = [...lost.standby].map(

@@ -7,7 +7,7 @@ import { type Host, type Resource, stopped } from '../../../gen/policy/state.ts'
 import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
 import { grouped, lineage, resourceAt } from '../../policy/lookup.ts'
 import { configurationOf } from './configuration.ts'
-import { failureText } from './words.ts'
+import { failureText } from './log-texts.ts'
 
 /** A primitive with all its instances. Optional fields are absent where they would be false or empty. */
 export interface ResourceStatus {

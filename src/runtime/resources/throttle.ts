@@ -1,6 +1,6 @@
 import type { Clock } from '../host/clock.ts'
 import { cancelled, cancelsMonitors } from './agents/action-queue.ts'
-import type { Ended, Operation } from './agents/operation.ts'
+import type { ActionResult, Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 
 /**
@@ -11,7 +11,7 @@ const lanes = { start: 2_000, probe: 500, stop: 100, monitor: 50 } as const
 
 interface Throttle {
   /** `delay` is the operation's `start-delay`, in milliseconds. */
-  readonly run: (operation: Operation, delay: number) => Promise<Ended>
+  readonly run: (operation: Operation, delay: number) => Promise<ActionResult>
   /** Starts the waiting non-recurring actions of a resource at once, because an urgent action is queued behind them. */
   readonly expedite: (resource: string) => void
   /** Drops the actions that have not started. */
@@ -27,7 +27,7 @@ interface Lane {
 interface Waiting {
   readonly operation: Operation
   readonly lane: Lane
-  readonly resolve: (ended: Ended) => void
+  readonly resolve: (ended: ActionResult) => void
   cancelDelay?: () => void
 }
 

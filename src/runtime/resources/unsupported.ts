@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../gen/cluster.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
-import { printable } from './agents/ended.ts'
-import { codes, type Ended, statuses } from './agents/operation.ts'
+import { printable } from './agents/results.ts'
+import { codes, type ActionResult, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { configurationOf } from './configuration.ts'
 
@@ -38,13 +38,13 @@ export function refusalOf(cluster: Cluster, name: string): string | undefined {
   return undefined
 }
 
-export function refused(reason: string): Promise<Ended> {
+export function refused(reason: string): Promise<ActionResult> {
   return Promise.resolve({ status: statuses.done, code: codes.notConfigured, reason })
 }
 
 /** Wraps an executor so that a blocked resource fails as "not configured". It is still monitored and stopped. */
 export function guarded(executor: Executor, cluster: () => Cluster): Executor {
-  function refusal(instance: string): Promise<Ended> | undefined {
+  function refusal(instance: string): Promise<ActionResult> | undefined {
     const reason = refusalOf(cluster(), instance.replace(/:\d+$/, ''))
     return reason === undefined ? undefined : refused(reason)
   }

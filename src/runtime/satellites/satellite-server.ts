@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import type { Named, NodeId } from '../../core/machine.ts'
-import { countGarbage, countRequest } from '../host/garbage.ts'
+import { countGarbage, countRequest } from '../host/heap.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { againstRing, parseSatellites } from './satellites-file.ts'
+import { checkAgainstRing, parseSatellites } from './satellites-file.ts'
 
 const parse = (text: string) => parseSatellites(text, 'satellites')
 
@@ -11,7 +11,7 @@ describe('the file of satellites', () => {
       { id: 101, address: '10.0.1.1', port: 5420, parents: [2, 1], line: 3 },
       { id: 102, address: '::1', port: 5420, parents: [], line: 4 },
     ])
-    expect(againstRing(read, [1, 101], 'ring.conf')).toEqual([
+    expect(checkAgainstRing(read, [1, 101], 'ring.conf')).toEqual([
       'satellites:3: satellite 101 is a node of ring.conf; satellites and ring nodes need distinct ids',
       'satellites:3: parent 2 is not a node of ring.conf',
     ])

@@ -21,7 +21,7 @@ export interface SatellitesFile {
 }
 
 /** One `FILE:LINE:COLUMN: message` for each error. */
-export type Mistakes = { readonly wrong: readonly string[] }
+export type SatellitesFileErrors = { readonly wrong: readonly string[] }
 
 const maxFileSize = 2 ** 20
 const highestId = 0xffff_ffff
@@ -47,7 +47,7 @@ export function isCorosyncConf(file: string): boolean {
   }
 }
 
-export function readSatellitesFile(file: string): SatellitesFile | Mistakes {
+export function readSatellitesFile(file: string): SatellitesFile | SatellitesFileErrors {
   let text: string
   try {
     if (statSync(file).size > maxFileSize)
@@ -64,7 +64,7 @@ interface Word {
   readonly column: number
 }
 
-export function parseSatellites(text: string, file: string): SatellitesFile | Mistakes {
+export function parseSatellites(text: string, file: string): SatellitesFile | SatellitesFileErrors {
   const wrong: string[] = []
   const satellites = new Map<NodeId, SatelliteConf>()
   const endpoints = new Map<string, number>()
@@ -139,7 +139,7 @@ function wordsOf(line: string): Word[] {
 }
 
 /** Returns an error for each satellite that has the id of a ring node, or a parent that is not a ring node. */
-export function againstRing(
+export function checkAgainstRing(
   { file, satellites }: SatellitesFile,
   nodes: readonly NodeId[],
   conf: string,

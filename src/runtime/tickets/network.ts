@@ -3,7 +3,7 @@ import type { Assembly } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
 import type { Service } from '../daemon/service.ts'
 import { every } from '../host/clock.ts'
-import { sparing } from '../host/sparing.ts'
+import { rateLimitedWarn } from '../host/rate-limit.ts'
 import type { Codec } from '../ring/codec.ts'
 import type { Datagrams } from '../ring/datagrams.ts'
 import { createOutlet, endpoint } from '../ring/sockets.ts'
@@ -110,7 +110,7 @@ function countingCodec(
   daemon: Assembly,
 ): Codec {
   const { clock } = daemon.system
-  const warn = sparing(text => daemon.log('dropped', text), clock)
+  const warn = rateLimitedWarn(text => daemon.log('dropped', text), clock)
   return {
     ...codec,
     decode: bytes => {

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { Clock } from '../../runtime/host/clock.ts'
-import type { AgentSystem, Leash, Outcome, Program } from '../../runtime/resources/agents/program.ts'
+import type { AgentSystem, RunControl, Outcome, Program } from '../../runtime/resources/agents/program.ts'
 import { fenceAgent } from './fence-agent.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
 import { whenRunning } from './system.ts'
@@ -31,7 +31,7 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
 function run(
   world: World,
   process: Process,
-  leash: Leash,
+  leash: RunControl,
   { recurring, hinders, stops, probes = false, steps }: Behaviour,
 ): Promise<Outcome> {
   const { machine } = process

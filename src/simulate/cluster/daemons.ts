@@ -4,7 +4,7 @@ import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { configureNode, machineConfigs } from '../../runtime/control/configure.ts'
 import type { Daemon, DaemonOptions } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
-import { together } from '../../runtime/groups/listeners.ts'
+import { combineListeners } from '../../runtime/groups/listeners.ts'
 import type { Clock } from '../../runtime/host/clock.ts'
 import { PortError } from '../../runtime/host/host.ts'
 import { StoreError } from '../../runtime/host/store.ts'
@@ -135,7 +135,7 @@ function optionsOf(
     log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
     observer: host => {
       process.host = host
-      return together(world.observers.map(one => ({ hears: kind => one.hears?.(process, kind) })))
+      return combineListeners(world.observers.map(one => ({ hears: kind => one.hears?.(process, kind) })))
     },
   }
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { System } from '../../runtime/daemon/system.ts'
-import { atMost, type Clock } from '../../runtime/host/clock.ts'
+import { awaitWithTimeout, type Clock } from '../../runtime/host/clock.ts'
 import type { Files } from '../../runtime/host/files.ts'
 import { type Request, readRequest } from '../../runtime/protocol/request.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
@@ -39,7 +39,7 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
     ask: async (_, asked, ms = 5000) => {
       const awake = (): Promise<void> => new Promise(clock.soon)
       await awake()
-      const answer = await atMost(clock, ms, request(world, process.machine, 'node', asked).finally(awake))
+      const answer = await awaitWithTimeout(clock, ms, request(world, process.machine, 'node', asked).finally(awake))
       if (answer === undefined) throw new Error(`no answer in ${ms} ms`)
       return answer
     },

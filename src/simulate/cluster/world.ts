@@ -1,6 +1,6 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import { type Random, random } from '../../core/random.ts'
-import type { Served } from '../../runtime/control/control.ts'
+import type { ControlHandlers } from '../../runtime/control/control.ts'
 import type { Daemon, Exit } from '../../runtime/daemon/daemon.ts'
 import type { Host } from '../../runtime/host/host.ts'
 import { type SimClock, simClock } from '../sim-clock.ts'
@@ -96,7 +96,7 @@ export interface Process {
   /** Absent if it was killed. */
   exit?: Exit
   host?: Host
-  control?: Served | undefined
+  control?: ControlHandlers | undefined
   receive?: ((datagram: Datagram) => void) | undefined
   /** Connections to its control socket, which break when it ends. */
   readonly hangUps: Set<() => void>

@@ -8,10 +8,10 @@ import { same } from '../../core/value.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { emits, signalOf } from '../../runtime/host/signals.ts'
 import { type App, type AppHost, hostApp } from '../../runtime/model/app.ts'
-import { messageOf, placedMessageOf } from '../../runtime/model/errors.ts'
+import { messageOf, messageWithLocation } from '../../runtime/model/errors.ts'
 import type { Linked } from '../../runtime/model/model.ts'
-import { encoded } from '../../runtime/model/network/network.ts'
-import { largest, protocolOf } from '../../runtime/model/network/transport.ts'
+import { encodeOrHalt } from '../../runtime/model/network/network.ts'
+import { maxMessageBytes, protocolOf } from '../../runtime/model/network/transport.ts'
 import type { Action, Fault } from '../fault.ts'
 import { createSim, type Sim } from '../sim.ts'
 import type { Links as NetworkQuality } from '../sim-net.ts'
@@ -263,7 +263,7 @@ export class Run {
         .fork(2000 + id)
         .fork(sim.incarnations(id)),
       failed: thrown =>
-        this.#apps.get(id) === hosted && this.checker.fail('app', `${placedMessageOf(thrown)}, at node ${id}`),
+        this.#apps.get(id) === hosted && this.checker.fail('app', `${messageWithLocation(thrown)}, at node ${id}`),
     })
     this.#apps.set(id, hosted)
     hosted.node.after(0, () => hosted.start(app))
@@ -316,7 +316,7 @@ export class Run {
 function codecError({ codec, machines, closed }: Linked, message: Named): string | undefined {
   const text = (one: Named) => textOf(shapeOf(messagesOf(machines), one), one).slice(0, 300)
   try {
-    const arrived = codec.decode(encoded(codec, message, largest[protocolOf(closed.world)]))
+    const arrived = codec.decode(encodeOrHalt(codec, message, maxMessageBytes[protocolOf(closed.world)]))
     return same(arrived, message) ? undefined : `${text(message)} arrives as ${text(arrived)}`
   } catch (error) {
     return `${text(message)}: ${messageOf(error)}`

@@ -6,7 +6,7 @@ import { type Block, merged, nobody, type Rule } from '../../../../gen/policy/va
 import type { Site_ } from '../../../../gen/survival/faults.ts'
 import type { Device } from '../../../../gen/survival/fencer.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
-import { readMs, readNumber } from '../../../formats/cib/readings.ts'
+import { readMs, readNumber } from '../../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { devicesOf, isReal } from '../../../policy/devices.ts'
 import type { Document } from '../../../policy/document.ts'

@@ -1,5 +1,5 @@
 import { readCib } from '../../../formats/cib/read-cib.ts'
-import { readPosted } from '../../../formats/cib/read-posted.ts'
+import { readCibOrText } from '../../../formats/cib/read-cib-or-text.ts'
 import { type CibCheck, type CibOptions, checkCib } from '../check.ts'
 
 type Values = Readonly<Record<string, string>>
@@ -56,7 +56,7 @@ export function checked(parts: Parts): Promise<CibCheck> {
 /** Two nodes and a fence device in crm syntax, then these lines. */
 export function checkedText(lines: string, options: Partial<CibOptions> = {}): Promise<CibCheck> {
   const text = `node 1: a\nnode 2: b\nprimitive power stonith:fence_ipmilan params pcmk_delay_max=5\n${lines}`
-  const { root, diagnostics } = readPosted(text, 'cib.crm')
+  const { root, diagnostics } = readCibOrText(text, 'cib.crm')
   if (!root) throw new Error('this is no CIB')
   return checkCib('cib.crm', root, diagnostics, { faults: 1, now: 1_700_000_000, ...options })
 }

@@ -1,6 +1,6 @@
 import { nearest } from '../../nearest.ts'
-import { readRole } from '../readings.ts'
-import { mayHold } from '../unsound.ts'
+import { readRole } from '../data-types.ts'
+import { mayHold } from '../defects.ts'
 import { type Draft, top } from './draft.ts'
 import type { Place } from './lines.ts'
 import { append, descendants, type Part, pairsAt, part, section, valuesIn } from './parts.ts'

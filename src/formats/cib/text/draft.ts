@@ -1,4 +1,4 @@
-import { mayHold } from '../unsound.ts'
+import { mayHold } from '../defects.ts'
 import type { Place } from './lines.ts'
 import { type Attributes, append, descendants, nvpair, type Part, pairsAt, part, section } from './parts.ts'
 import { NotUnderstood, type Pair } from './words.ts'

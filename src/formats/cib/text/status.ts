@@ -1,4 +1,4 @@
-import { readMs } from '../readings.ts'
+import { readMs } from '../data-types.ts'
 import type { Draft } from './draft.ts'
 import type { Place, Statement } from './lines.ts'
 import { Nesting } from './nesting.ts'

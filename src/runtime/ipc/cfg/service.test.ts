@@ -7,7 +7,7 @@ import type { Node } from '../../../core/stack.ts'
 import { rec, setOf } from '../../../core/value.ts'
 import { simClock } from '../../../simulate/sim-clock.ts'
 import { configureNode } from '../../control/configure.ts'
-import { listening } from '../../groups/listeners.ts'
+import { signalDispatcher } from '../../groups/listeners.ts'
 import { createHost } from '../../host/host.ts'
 import { u32 } from '../cmap/values.ts'
 import type { IpcContext } from '../library.ts'
@@ -31,7 +31,7 @@ function served() {
     choose: () => 0,
     save: () => undefined,
     record: undefined,
-    observe: listening([
+    observe: signalDispatcher([
       { hears: kind => library.hears?.(kind) },
       { hears: kind => (kind === 'Multicast' ? signal => sent.push((signal as Multicast).payload) : undefined) },
     ]),

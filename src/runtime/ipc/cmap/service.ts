@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import type { Service } from '../../daemon/service.ts'
-import { together } from '../../groups/listeners.ts'
+import { combineListeners } from '../../groups/listeners.ts'
 import type { Access, IpcContext, Library, RingContext, SatelliteContext } from '../library.ts'
 import { errorOf } from '../wire.ts'
 import { accessKeys, admits } from './access.ts'
@@ -38,7 +38,7 @@ export function cmapLibrary(context: IpcContext): Cmap {
     requests: { cmap: ({ prefix = '' }) => keysAnswer(store.under(prefix)) },
     allows: (uid, gid) => admits(store, uid, gid),
     ...(ofRing && {
-      hears: together([ofRing, stats]).hears,
+      hears: combineListeners([ofRing, stats]).hears,
       observe: step => {
         ofRing.observe(step)
         stats.observe(step)

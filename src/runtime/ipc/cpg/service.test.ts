@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Cpg } from '../../../../gen/cpg.ts'
 import { rec, setOf } from '../../../core/value.ts'
 import { configureNode } from '../../control/configure.ts'
-import { listening } from '../../groups/listeners.ts'
+import { signalDispatcher } from '../../groups/listeners.ts'
 import { createHost } from '../../host/host.ts'
 import { connect } from '../testing/client.ts'
 import { errors } from '../wire.ts'
@@ -19,7 +19,7 @@ const turn = () => new Promise(setImmediate)
 function served(underWay = 4_194_304) {
   const queue: Any[] = []
   const { node } = configureNode({ name: 'Cpg', machines: [Cpg] }, 1, { Cpg: { enabled: true, underWay } }) as Any
-  const hear = listening([
+  const hear = signalDispatcher([
     { hears: kind => library.hears?.(kind) },
     { hears: kind => (kind === 'Multicast' ? (signal: Any) => queue.push(signal.payload) : undefined) },
   ])

@@ -7,8 +7,8 @@ import { calmLinks } from '../../../simulate/sim-net.ts'
 import { generatedMachines } from '../../../specs/load.ts'
 import { corosyncMachines } from '../../../specs/stacks.ts'
 import { seed, usually } from '../../../testing/random.ts'
-import { narrator } from '../../control/narrate.ts'
-import { listening } from '../../groups/listeners.ts'
+import { createEventLogger } from '../../control/event-log.ts'
+import { signalDispatcher } from '../../groups/listeners.ts'
 import { createQuorum } from '../../groups/quorum.ts'
 import { type QuorumStatus, quorumStatus } from '../../groups/quorum-info.ts'
 import { type Clock, realClock } from '../../host/clock.ts'
@@ -47,9 +47,9 @@ function ring(ids: readonly number[], fixedVotes?: string) {
     tell: (_, line) => watched.push(JSON.parse(line)),
     status: which => quorumStatus(node, state(), which, String),
   })
-  const narrated = narrator(node, () => {})
+  const narrated = createEventLogger(node, () => {})
   const libraries = { quorum: quorumLibrary(), votequorum: votequorumLibrary({ node, state }, quorum) }
-  const hear = listening([quorum, narrated, ...Object.values(libraries).map(one => ({ hears: one.hears as never }))])
+  const hear = signalDispatcher([quorum, narrated, ...Object.values(libraries).map(one => ({ hears: one.hears as never }))])
   for (const id of ids) sim.start(id)
   sim.run(1000)
   shown.clear()

@@ -1,12 +1,12 @@
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { realClock } from '../../host/clock.ts'
 import { PortError } from '../../host/host.ts'
-import { sparing } from '../../host/sparing.ts'
+import { rateLimitedWarn } from '../../host/rate-limit.ts'
 import { messageOf, SetupError } from '../errors.ts'
 import type { CheckedCodec } from '../model.ts'
 import { addressText } from './addresses.ts'
 import { openTcp } from './tcp.ts'
-import { largest, type Protocol, type TransportOptions } from './transport.ts'
+import { maxMessageBytes, type Protocol, type TransportOptions } from './transport.ts'
 import { openUdp } from './udp.ts'
 
 /** Carries messages to all nodes, this one included. */
@@ -24,7 +24,7 @@ interface NetworkOptions extends Omit<TransportOptions, 'receive' | 'warn'> {
 
 export async function openNetwork(options: NetworkOptions): Promise<Network> {
   const { self, protocol, codec, addresses } = options
-  const warn = sparing(options.log, realClock)
+  const warn = rateLimitedWarn(options.log, realClock)
 
   function deliver(from: NodeId, message: Named): void {
     if (!options.deliver(from, message)) warn('unhandled', `no machine here handles ${message.kind} from node ${from}`)
@@ -50,14 +50,14 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
     close: transport.close,
     send: (to, message) => {
       if (to === self) setImmediate(deliver, self, message)
-      else if (addresses.has(to)) transport.send(to, encoded(codec, message, largest[protocol]))
+      else if (addresses.has(to)) transport.send(to, encodeOrHalt(codec, message, maxMessageBytes[protocol]))
       else warn('nobody', `dropped ${message.kind} to node ${to}, which the model does not have`)
     },
   }
 }
 
 /** Encodes a message. A failure halts the node, because models assume that a retransmission can succeed. */
-export function encoded(codec: CheckedCodec, message: Named, most: number): Uint8Array {
+export function encodeOrHalt(codec: CheckedCodec, message: Named, most: number): Uint8Array {
   try {
     const bytes = codec.encode(message)
     if (bytes.length > most) throw new RangeError(`it has ${bytes.length} bytes, and at most ${most} fit`)

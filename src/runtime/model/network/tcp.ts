@@ -5,7 +5,7 @@ import { sleep } from '../../host/timer.ts'
 import { frame, frameReader, heartbeat } from '../../ring/frames.ts'
 import type { Address } from './addresses.ts'
 import { Peer } from './tcp-peer.ts'
-import { largest, type Transport, type TransportOptions } from './transport.ts'
+import { maxMessageBytes, type Transport, type TransportOptions } from './transport.ts'
 
 /** The intervals between connection attempts and between heartbeats, and the time for queued messages to leave on closing. */
 const redialMs = 100
@@ -94,7 +94,7 @@ class Mesh {
 
   #register(connection: Connection): void {
     const { socket } = connection
-    const read = frameReader(() => (connection.peer ? largest.tcp : maxGreetingBytes))
+    const read = frameReader(() => (connection.peer ? maxMessageBytes.tcp : maxGreetingBytes))
     this.#connections.add(connection)
     socket.setNoDelay()
     socket.on('error', error => this.#drop(connection, error.message))
@@ -107,7 +107,7 @@ class Mesh {
 
   #onFrame(connection: Connection, bytes: Buffer | 'too long'): void {
     if (!connection.peer) this.#onGreeting(connection, bytes === 'too long' ? Buffer.alloc(0) : bytes)
-    else if (bytes === 'too long') this.#drop(connection, `it sent a message of more than ${largest.tcp} bytes`)
+    else if (bytes === 'too long') this.#drop(connection, `it sent a message of more than ${maxMessageBytes.tcp} bytes`)
     // Continuing after a skipped message would violate the semantics of a stream.
     else if (!this.#options.receive(connection.peer.id, bytes)) this.#drop(connection, 'it sent a malformed message')
   }

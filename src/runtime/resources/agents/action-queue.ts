@@ -1,6 +1,6 @@
 import type { Clock } from '../../host/clock.ts'
-import { codes, type Ended, statuses } from './operation.ts'
-import type { AgentSystem, Leash } from './program.ts'
+import { codes, type ActionResult, statuses } from './operation.ts'
+import type { AgentSystem, RunControl } from './program.ts'
 import { realAgents } from './system.ts'
 
 interface QueuedAction {
@@ -24,7 +24,7 @@ export interface ActionRequest {
 
 interface ActionQueue {
   /** Runs `work` after all earlier actions in the same queue. Never rejects. */
-  readonly enqueue: (request: ActionRequest, work: (control: Leash) => Promise<Ended>) => Promise<Ended>
+  readonly enqueue: (request: ActionRequest, work: (control: RunControl) => Promise<ActionResult>) => Promise<ActionResult>
   /** Cancels all actions, and resolves when all have reported a result. */
   readonly close: () => Promise<void>
 }
@@ -32,14 +32,14 @@ interface ActionQueue {
 /** Whether a task cancels the recurring monitors of its resource instead of waiting for them. */
 export const cancelsMonitors = (task: string) => task === 'stop' || task === 'demote'
 
-export const cancelled: Ended = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
+export const cancelled: ActionResult = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
 
 /** Runs the actions of each resource one at a time, in order. */
 export function createActionQueue(system: AgentSystem = realAgents): ActionQueue {
   const waiting = new Map<string, readonly QueuedAction[]>()
   let closed = false
 
-  function enqueue(request: ActionRequest, work: (control: Leash) => Promise<Ended>): Promise<Ended> {
+  function enqueue(request: ActionRequest, work: (control: RunControl) => Promise<ActionResult>): Promise<ActionResult> {
     if (closed) return Promise.resolve(cancelled)
     const { resource, queue = resource, task, interval, timeout } = request
     const before = waiting.get(queue) ?? []
@@ -53,7 +53,7 @@ export function createActionQueue(system: AgentSystem = realAgents): ActionQueue
       return within(system.clock, Promise.all(held), timeout, cancellation.signal)
     }
 
-    async function begin(): Promise<Ended> {
+    async function begin(): Promise<ActionResult> {
       // With an empty queue the action starts synchronously, so the first start of a transition does not wait for the others.
       if (before.length > 0 && !(await isFree()) && !cancellation.signal.aborted)
         return {

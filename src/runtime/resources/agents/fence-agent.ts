@@ -1,9 +1,9 @@
-import { readMs, readNumber } from '../../../formats/cib/readings.ts'
-import { resultOf } from './ended.ts'
+import { readMs, readNumber } from '../../../formats/cib/data-types.ts'
+import { resultOf } from './results.ts'
 import { fenceInput, type Target } from './fence-input.ts'
-import { codes, type Ended } from './operation.ts'
+import { codes, type ActionResult } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import { type Leash, type Outcome, pause, runProgram } from './program.ts'
+import { type RunControl, type Outcome, pause, runProgram } from './program.ts'
 import { shippedAgent } from './shipped.ts'
 
 export interface FenceAgent {
@@ -38,7 +38,7 @@ const defaultAttempts = 2
 const retryDelayMs = 1_000
 
 /** Runs a fence agent. After a failure it retries, up to `pcmk_…_retries` attempts, while over 30% of the timeout is left. */
-export async function runFenceAgent(agent: FenceAgent, request: FenceAction, control: Leash): Promise<Ended> {
+export async function runFenceAgent(agent: FenceAgent, request: FenceAction, control: RunControl): Promise<ActionResult> {
   const { action, parameters, target, argument } = request
   const timeout = readMs(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? request.timeout
   const attempts = readNumber(parameters.get(`pcmk_${action}_retries`) ?? '') ?? defaultAttempts
@@ -58,6 +58,6 @@ function succeeded(action: string, code: number): boolean {
   return code === 0 || (action === 'status' && code === 2)
 }
 
-export function fenceResult(outcome: Outcome, task: string, timeout: number): Ended {
+export function fenceResult(outcome: Outcome, task: string, timeout: number): ActionResult {
   return resultOf(outcome, task, timeout, code => (succeeded(task, code) ? codes.ok : codes.generic))
 }

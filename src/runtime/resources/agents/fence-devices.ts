@@ -1,26 +1,26 @@
-import { readMs } from '../../../formats/cib/readings.ts'
-import { notInstalled, unimplemented } from './ended.ts'
+import { readMs } from '../../../formats/cib/data-types.ts'
+import { notInstalled, unimplemented } from './results.ts'
 import { type FenceAgent, fenceResult, findFenceAgent, runFenceAgent } from './fence-agent.ts'
 import { fenceInput, plugOf, valueFor } from './fence-input.ts'
 import { type FenceTraits, readFenceTraits } from './fence-traits.ts'
-import { codes, type Ended, type Fencing, type Operation, statuses } from './operation.ts'
+import { codes, type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import { type Leash, pause, runProgram } from './program.ts'
+import { type RunControl, pause, runProgram } from './program.ts'
 
 interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */
-  readonly run: (operation: Operation, control: Leash) => Promise<Ended>
-  readonly fence: (fencing: Fencing, control: Leash) => Promise<Ended>
+  readonly run: (operation: Operation, control: RunControl) => Promise<ActionResult>
+  readonly fence: (fencing: Fencing, control: RunControl) => Promise<ActionResult>
 }
 
-const done: Ended = { status: statuses.done, code: codes.ok }
+const done: ActionResult = { status: statuses.done, code: codes.ok }
 
 export function fenceDevices(paths: AgentPaths): FenceDevices {
   const known = new Map<string, FenceTraits>()
   /** Fence agents have no start action. A device counts as started on this node once the monitor run by its start has succeeded. */
   const started = new Set<string>()
 
-  async function run(operation: Operation, control: Leash): Promise<Ended> {
+  async function run(operation: Operation, control: RunControl): Promise<ActionResult> {
     const { resource, type, task, interval, parameters, timeout } = operation
     const agent = findFenceAgent(type, paths)
     if (task === 'monitor' && interval === 0) return started.has(resource) ? done : { ...done, code: codes.notRunning }
@@ -47,7 +47,7 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     }
   }
 
-  async function fence(fencing: Fencing, control: Leash): Promise<Ended> {
+  async function fence(fencing: Fencing, control: RunControl): Promise<ActionResult> {
     const { device, action, target, timeout } = fencing
     const agent = findFenceAgent(device.type, paths)
     if ('why' in agent) return notInstalled(agent.why)
@@ -58,7 +58,7 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     return runFenceAgent(agent, { action: possible, parameters: device.parameters, timeout, target, argument }, control)
   }
 
-  async function traitsOf(type: string, agent: FenceAgent, control: Leash): Promise<FenceTraits> {
+  async function traitsOf(type: string, agent: FenceAgent, control: RunControl): Promise<FenceTraits> {
     const traits = known.get(type) ?? (await readFenceTraits(agent, control))
     if (traits) known.set(type, traits)
     return traits ?? { reboot: true, argument: 'port' }
@@ -71,8 +71,8 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
 async function findInList(
   agent: FenceAgent,
   { device: { parameters }, target, timeout }: Fencing,
-  control: Leash,
-): Promise<Ended> {
+  control: RunControl,
+): Promise<ActionResult> {
   const { output = '', ...ended } = await runFenceAgent(agent, { action: 'list', parameters, timeout }, control)
   const plug = plugOf(target.name, parameters)
   const listed = output

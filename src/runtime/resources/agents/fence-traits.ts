@@ -1,5 +1,5 @@
 import type { FenceAgent } from './fence-agent.ts'
-import { type Leash, runProgram } from './program.ts'
+import { type RunControl, runProgram } from './program.ts'
 
 /** The parts of a fence agent's metadata that affect how it is called. */
 export interface FenceTraits {
@@ -12,7 +12,7 @@ export interface FenceTraits {
 const timeoutMs = 5_000
 
 /** Returns undefined if the agent prints no usable metadata. Such an agent may still be able to fence. */
-export async function readFenceTraits(agent: FenceAgent, control: Leash): Promise<FenceTraits | undefined> {
+export async function readFenceTraits(agent: FenceAgent, control: RunControl): Promise<FenceTraits | undefined> {
   const request = { ...agent, input: 'action=metadata\n' }
   const outcome = await runProgram(request, { ...control, until: control.system.clock.now() + timeoutMs })
   if (outcome.kind !== 'exited' || outcome.code !== 0) return undefined

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { notInstalled, reasonPrefix, resultOf } from './ended.ts'
-import { codes, type Ended, type Operation, undegraded } from './operation.ts'
+import { notInstalled, reasonPrefix, resultOf } from './results.ts'
+import { codes, type ActionResult, type Operation, undegraded } from './operation.ts'
 import type { AgentPaths, Found } from './paths.ts'
 import { ownIdentity } from './process-identity.ts'
-import { type Leash, runProgram } from './program.ts'
+import { type RunControl, runProgram } from './program.ts'
 import { mainProgram, shippedAgent } from './shipped.ts'
 
 /** The OCF_ROOT from which agents load their shell library, unless their own root has `lib/heartbeat`. */
@@ -16,7 +16,7 @@ export function findOcf(provider: string, type: string, paths: AgentPaths): Foun
 }
 
 /** Runs `resource.d/PROVIDER/TYPE TASK`. All other input is passed in environment variables. */
-export async function runOcf(operation: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
+export async function runOcf(operation: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const { provider, type, task, timeout } = operation
   const found = findOcf(provider, type, paths)
   const builtIn = shippedAgent('ocf', provider, type)

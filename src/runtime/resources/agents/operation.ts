@@ -29,7 +29,7 @@ export interface Fencing {
 }
 
 /** The result of an action. */
-export interface Ended {
+export interface ActionResult {
   /** As Pacemaker records it in `op-status`; see `statuses`. */
   readonly status: number
   /** An OCF exit code, even for agents of other standards. */
@@ -78,6 +78,6 @@ export function undegraded(code: number): number {
 }
 
 /** Whether a monitor with this result found the resource active. */
-export function foundActive({ status, code }: Ended): boolean {
+export function foundActive({ status, code }: ActionResult): boolean {
   return status === statuses.done && (undegraded(code) === codes.ok || undegraded(code) === codes.promoted)
 }

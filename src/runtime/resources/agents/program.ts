@@ -31,7 +31,7 @@ export interface AgentSystem {
   readonly writePidFile: (file: string) => void
   /** An executable under the first of the roots that has it. */
   readonly find: (roots: readonly string[], ...names: readonly string[]) => Found
-  readonly spawn: (program: Program, control: Leash) => Promise<Outcome>
+  readonly spawn: (program: Program, control: RunControl) => Promise<Outcome>
   /** This and the following are absent in a simulation, which must not touch the real machine. */
   readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
   readonly installedTools?: () => ToolsOf
@@ -43,7 +43,7 @@ export interface AgentSystem {
 }
 
 /** The deadline, the cancellation signal and the callbacks for the programs that one action runs. */
-export interface Leash {
+export interface RunControl {
   readonly system: AgentSystem
   /** The deadline, on the scale of `system.clock.now()`. */
   readonly until: number
@@ -73,7 +73,7 @@ const stuckAfterMs = 5_000
 /** How long output is read after an agent has exited. A daemon that the agent started may keep the pipes open indefinitely. */
 const drainMs = 50
 
-export function runProgram(program: Program, control: Leash): Promise<Outcome> {
+export function runProgram(program: Program, control: RunControl): Promise<Outcome> {
   return control.system.spawn(program, control)
 }
 
@@ -81,7 +81,7 @@ export function runProgram(program: Program, control: Leash): Promise<Outcome> {
  * Runs a program in its own process group. On timeout or cancellation the whole group gets SIGKILL. If an agent exits in time, the
  * daemons that it started keep running.
  */
-export function spawnProgram(program: Program, control: Leash): Promise<Outcome> {
+export function spawnProgram(program: Program, control: RunControl): Promise<Outcome> {
   if (control.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
   const launched = launch(program)
   if ('kind' in launched) return Promise.resolve(launched)
@@ -193,7 +193,7 @@ function killGroup(child: Child): void {
 }
 
 /** Waits for `ms` milliseconds, or until the action is cancelled. */
-export function pause(ms: number, { signal, system }: Leash): Promise<void> {
+export function pause(ms: number, { signal, system }: RunControl): Promise<void> {
   if (signal.aborted) return Promise.resolve()
   return new Promise(resolve => {
     const cancel = system.clock.after(Math.max(0, ms), end)

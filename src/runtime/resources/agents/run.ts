@@ -1,12 +1,12 @@
 import { concealing } from '../../../formats/cib/secrets.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
-import { notInstalled, printable, reasonPrefix } from './ended.ts'
+import { notInstalled, printable, reasonPrefix } from './results.ts'
 import { fenceDevices } from './fence-devices.ts'
 import { type Agent, whyMissing } from './missing.ts'
 import { runOcf } from './ocf.ts'
-import { type Ended, type Fencing, type Operation, statuses } from './operation.ts'
+import { type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import type { AgentSystem, Leash } from './program.ts'
+import type { AgentSystem, RunControl } from './program.ts'
 import { runLsb, runService } from './services.ts'
 import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
@@ -38,9 +38,9 @@ export interface ExecutorOptions {
  */
 export interface Executor {
   /** Never rejects. */
-  readonly run: (operation: Operation) => Promise<Ended>
+  readonly run: (operation: Operation) => Promise<ActionResult>
   /** The target is fenced only if the result has status 0 and code 0. Never rejects. */
-  readonly fence: (fencing: Fencing) => Promise<Ended>
+  readonly fence: (fencing: Fencing) => Promise<ActionResult>
   /** Why this agent cannot run on this node, if it cannot. */
   readonly whyMissing?: (agent: Agent) => string | undefined
   /** Cancels all running and queued actions. Later actions are cancelled at once. */
@@ -73,7 +73,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     })
   }
 
-  async function work(operation: Operation, control: Leash): Promise<Ended> {
+  async function work(operation: Operation, control: RunControl): Promise<ActionResult> {
     switch (operation.standard) {
       case 'ocf':
         return runOcf(operation, paths, control)
@@ -91,7 +91,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
   }
 
   /** Queues an action, and logs the agent's standard error if it fails. */
-  async function enqueue(request: ActionRequest, parameters: Operation['parameters'], work: Work): Promise<Ended> {
+  async function enqueue(request: ActionRequest, parameters: Operation['parameters'], work: Work): Promise<ActionResult> {
     const { resource, task, timeout } = request
     const warn = (line: string) => options.log(`${resource} ${task}: ${line}`)
     let stderr = ''
@@ -133,7 +133,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
   }
 }
 
-type Work = (control: Leash) => Promise<Ended>
+type Work = (control: RunControl) => Promise<ActionResult>
 
 /** The exit codes that are failures. Not running, promoted and degraded are valid states. */
 const failures: readonly number[] = [1, 2, 3, 4, 5, 6, 9]

@@ -1,19 +1,19 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { notInstalled, resultOf } from './ended.ts'
-import { codes, type Ended, type Operation } from './operation.ts'
+import { notInstalled, resultOf } from './results.ts'
+import { codes, type ActionResult, type Operation } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import { type Leash, runProgram } from './program.ts'
+import { type RunControl, runProgram } from './program.ts'
 import { runSystemd } from './systemd.ts'
 
 /** The standard `service` uses the init script of that name if there is one, and otherwise the systemd unit. */
-export function runService(operation: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
+export function runService(operation: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const script = path.join(paths.initFolder, path.basename(operation.type))
   return existsSync(script) ? runLsb(operation, paths, control) : runSystemd(operation, paths, control)
 }
 
 /** Runs an init script, for which `monitor` is called `status` (LSB 5.0, "Init Script Actions"). */
-export async function runLsb(operation: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
+export async function runLsb(operation: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const { type, task, timeout } = operation
   const found = paths.find([paths.initFolder], type)
   if ('why' in found) return notInstalled(found.why)

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { notInstalled, resultOf, unimplemented } from './ended.ts'
-import { codes, type Ended, type Operation, statuses } from './operation.ts'
+import { notInstalled, resultOf, unimplemented } from './results.ts'
+import { codes, type ActionResult, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import { type Leash, type Outcome, pause, runProgram } from './program.ts'
+import { type RunControl, type Outcome, pause, runProgram } from './program.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */
 const noSuchUnit = 5
@@ -12,7 +12,7 @@ const noSuchUnit = 5
  * Recovery is the cluster's decision: a unit that systemd restarts hides its failures, and may come back after the cluster has
  * started it elsewhere. So a service has an override from before its start until it has stopped.
  */
-export async function runSystemd(operation: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
+export async function runSystemd(operation: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const { type, task, timeout } = operation
   if (!/^[\w:.@\\][\w:.@\\-]*$/.test(type)) return notInstalled(`'${type}' is not a valid systemd unit name`)
   const override = overrideOf(type, control.system.unitFolder)
@@ -26,7 +26,7 @@ export async function runSystemd(operation: Operation, paths: AgentPaths, contro
   return ended
 }
 
-function systemctl(args: readonly string[], paths: AgentPaths, control: Leash): Promise<Outcome> {
+function systemctl(args: readonly string[], paths: AgentPaths, control: RunControl): Promise<Outcome> {
   return runProgram({ file: 'systemctl', args, env: { PATH: paths.path, LC_ALL: 'C' } }, control)
 }
 
@@ -38,7 +38,7 @@ function overrideOf(unit: string, unitFolder: string | undefined): string | unde
 }
 
 /** A node that is not root may be allowed to start units, but not to override them. */
-function written(override: string, { warn }: Leash): boolean {
+function written(override: string, { warn }: RunControl): boolean {
   try {
     mkdirSync(path.dirname(override), { recursive: true })
     writeFileSync(override, '[Service]\nRestart=no\n', { mode: 0o644 })
@@ -60,7 +60,7 @@ function removed(override: string): boolean {
 }
 
 /** After a start or stop, polls `is-active` until the state is stable, since the unit may fail right after a successful command. */
-async function runUnit({ type, task, timeout }: Operation, paths: AgentPaths, control: Leash): Promise<Ended> {
+async function runUnit({ type, task, timeout }: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const call = (verb: string) => systemctl([verb, type], paths, control)
   const ended = (outcome: Outcome) => resultOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
 
@@ -87,7 +87,7 @@ async function runUnit({ type, task, timeout }: Operation, paths: AgentPaths, co
 
 const unknown = { status: statuses.error, code: codes.generic }
 
-function settled(task: string, unit: string, state: string, active: boolean): Ended {
+function settled(task: string, unit: string, state: string, active: boolean): ActionResult {
   if (active || task === 'stop') return { status: statuses.done, code: codes.ok }
   const code = task === 'start' ? codes.generic : codes.notRunning
   return { status: statuses.done, code, reason: `${unit} is ${state}` }

@@ -1,5 +1,5 @@
 import { nobody } from '../../../../gen/policy/values.ts'
-import { readMs, readTruth } from '../../../formats/cib/readings.ts'
+import { readMs, readBoolean } from '../../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import type { Document } from '../../../policy/document.ts'
 import { textsOf } from '../../../policy/parameters.ts'
@@ -28,7 +28,7 @@ export function alertsOf(document: Document): readonly Alert[] {
     return (recipients.length > 0 ? recipients : [undefined]).flatMap(recipient => {
       const both = (name: string) => [alert, recipient].flatMap(one => [...textsOf(document, one, name, nobody)])
       const pairs = both('meta_attributes')
-      if (pairs.some(([name, value]) => name === 'enabled' && readTruth(value) === false)) return []
+      if (pairs.some(([name, value]) => name === 'enabled' && readBoolean(value) === false)) return []
       const meta = new Map(pairs)
       const timeout = readMs(meta.get('timeout') ?? '') ?? 0
       return {

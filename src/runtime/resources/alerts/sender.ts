@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { concealing, isWebhook } from '../../../formats/cib/secrets.ts'
-import { resultOf } from '../agents/ended.ts'
-import { type AgentSystem, type Leash, runProgram } from '../agents/program.ts'
+import { resultOf } from '../agents/results.ts'
+import { type AgentSystem, type RunControl, runProgram } from '../agents/program.ts'
 import { systemPath } from '../agents/run.ts'
 import { realAgents } from '../agents/system.ts'
 import { limitConcurrency } from '../concurrency-limit.ts'
@@ -33,7 +33,7 @@ export function createAlertSender(
   let sequence = 0
 
   /** `timestamp-format` is defined as that of date(1). */
-  async function timestamp(at: number, format: string, control: Leash): Promise<string> {
+  async function timestamp(at: number, format: string, control: RunControl): Promise<string> {
     const outcome = await run(
       { file: 'date', args: ['-d', `@${(at / 1000).toFixed(3)}`, `+${format}`], env: baseEnv },
       control,

@@ -4,13 +4,13 @@ import { type Rec, rec, setOf } from '../../../core/value.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { clusterDelta, sourceDelta } from '../../../specs/externs/cib-delta.ts'
-import { printable } from '../agents/ended.ts'
+import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
 import { machineState } from '../machines.ts'
 import { listedSatellites, ringMembersOf, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
-import { type Surroundings, seconds } from '../surroundings.ts'
+import { type ResourceContext, seconds } from '../context.ts'
 import { epochOf, exported, storable } from './export.ts'
 
 export type Refused = { readonly error: string; readonly stale?: true }
@@ -57,7 +57,7 @@ const maxSummaryLength = 200
 
 export function createEditor(
   { node, state, members, revise }: EditorOptions,
-  { cluster, system, executor }: Surroundings,
+  { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
   const configuration = () => machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration

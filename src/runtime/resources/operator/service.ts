@@ -1,13 +1,13 @@
 import type { ControllerState } from '../../../../gen/cluster.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import type { Handlers } from '../../daemon/service.ts'
-import { usualWaitMs } from '../../protocol/operator-requests.ts'
+import { defaultWaitMs } from '../../protocol/operator-requests.ts'
 import { entryIn } from '../cluster.ts'
 import { machineState } from '../machines.ts'
 import type { Requests, RequestsOptions } from '../requests.ts'
 import { isIdle, type ResourcesStatus, resourcesStatus } from '../status.ts'
 import { withStatus } from '../status-xml.ts'
-import type { Surroundings } from '../surroundings.ts'
+import type { ResourceContext } from '../context.ts'
 import { editRequestOf } from './edits.ts'
 import { type RestartContext, restart, stopRequestOf } from './restart.ts'
 import { idle } from './wait.ts'
@@ -22,7 +22,7 @@ interface OperatorRequests {
 /** Handles the requests `resources-edit`, `resources-wait` and `resources-restart`. */
 export function operatorRequests(
   { node, state }: RequestsOptions,
-  { cluster, system, log }: Surroundings,
+  { cluster, system, log }: ResourceContext,
   { editor }: Requests,
 ): OperatorRequests {
   const restarts = new Map<string, Promise<unknown>>()
@@ -41,8 +41,8 @@ export function operatorRequests(
   const requests: Handlers = {
     'resources-edit': ({ dryRun, ...command }) =>
       (dryRun ? editor.preview : editor.edit)(editRequestOf(command, context.withStatus)),
-    'resources-wait': ({ timeout = usualWaitMs }) => idle(context, timeout),
-    'resources-restart': async ({ resource, node: named, timeout = usualWaitMs, dryRun }) => {
+    'resources-wait': ({ timeout = defaultWaitMs }) => idle(context, timeout),
+    'resources-restart': async ({ resource, node: named, timeout = defaultWaitMs, dryRun }) => {
       const placement = { resource, node: named && (entryIn(cluster(), Number(named))?.name ?? named) }
       if (dryRun) return editor.preview(stopRequestOf(placement, context.withStatus))
       if (leaving) return { error: 'this node is shutting down' }

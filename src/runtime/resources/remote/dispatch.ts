@@ -7,12 +7,12 @@ import { actionAt } from '../../../policy/lookup.ts'
 import type { Listener } from '../../groups/listeners.ts'
 import { callIn, type Plan, planOf, unplannedCall } from '../calls.ts'
 import { nameIn } from '../cluster.ts'
-import type { Surroundings } from '../surroundings.ts'
+import type { ResourceContext } from '../context.ts'
 import { refusalOf } from '../unsupported.ts'
 import { supplyText } from './supply.ts'
 
 /** Runs on a parent, and adds to each job of a satellite the parameters that the resource has on that satellite. */
-export function dispatching({ cluster, hear, log }: Surroundings): Listener {
+export function dispatching({ cluster, hear, log }: ResourceContext): Listener {
   let planned: Planned | undefined
   let plan: Plan | undefined
 

@@ -4,7 +4,7 @@ import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import type { Assembly } from '../../daemon/daemon.ts'
 import type { Service } from '../../daemon/service.ts'
-import { together } from '../../groups/listeners.ts'
+import { combineListeners } from '../../groups/listeners.ts'
 import type { Host } from '../../host/host.ts'
 import type { AgentSystem } from '../agents/program.ts'
 import { createExecutor, type Executor } from '../agents/run.ts'
@@ -83,7 +83,7 @@ export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteS
   }
 
   return {
-    ...together([{ hears: kind => signalHandlers[kind] }, running]),
+    ...combineListeners([{ hears: kind => signalHandlers[kind] }, running]),
     shutdown: hurried => {
       if (released) return undefined
       log('leaving', 'shutting down after the resources have stopped; a second SIGTERM exits at once')

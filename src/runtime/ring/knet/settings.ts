@@ -22,7 +22,7 @@ export function whyNotKnet({ crypto, links }: KnetConf): string | undefined {
 }
 
 /** The knet configuration, or `undefined` if the nodes use udpu. */
-export function spokenKnet({ knet }: CorosyncConf): KnetConf | undefined {
+export function usableKnet({ knet }: CorosyncConf): KnetConf | undefined {
   return knet && whyNotKnet(knet) === undefined ? knet : undefined
 }
 

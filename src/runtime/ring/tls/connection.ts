@@ -1,6 +1,6 @@
 import type { TLSSocket } from 'node:tls'
 import type { NodeId } from '../../../core/machine.ts'
-import { countGarbage } from '../../host/garbage.ts'
+import { countGarbage } from '../../host/heap.ts'
 import { frame, frameReader, heartbeat } from '../frames.ts'
 import { type Channel, channels, largestMessage } from './links.ts'
 

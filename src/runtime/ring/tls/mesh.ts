@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import { isIP, type Socket } from 'node:net'
 import { connect, createServer, type Server, type TLSSocket } from 'node:tls'
 import type { NodeId } from '../../../core/machine.ts'
-import { atMost, type Clock, every } from '../../host/clock.ts'
-import { sparing, type Warn } from '../../host/sparing.ts'
+import { awaitWithTimeout, type Clock, every } from '../../host/clock.ts'
+import { rateLimitedWarn, type Warn } from '../../host/rate-limit.ts'
 import { Connection, maxMissedHeartbeats } from './connection.ts'
 import { authenticate, type Credentials, readCredentials, validityError } from './credentials.ts'
 import type { Channel, LinkOptions, Links } from './links.ts'
@@ -44,7 +44,7 @@ class Mesh implements Links {
   constructor(options: LinkOptions, clock: Clock) {
     this.#options = options
     this.#clock = clock
-    this.#warn = sparing(options.log, clock)
+    this.#warn = rateLimitedWarn(options.log, clock)
     this.#credentials = readCredentials(options)
     // `#admit` checks the certificate instead of Node, which would not report the reason for a refusal.
     const checks = {
@@ -112,7 +112,7 @@ class Mesh implements Links {
     for (const cancel of this.#timers.values()) cancel()
     const unbound = new Promise(resolve => this.#server.close(resolve))
     const sent = [...this.#connections].map(({ socket }) => new Promise(resolve => socket.end().once('close', resolve)))
-    await atMost(this.#clock, 1000, Promise.all(sent))
+    await awaitWithTimeout(this.#clock, 1000, Promise.all(sent))
     for (const socket of this.#sockets) socket.destroy()
     await unbound
   }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/machine.ts'
-import { atMost, type Clock } from '../../host/clock.ts'
+import { awaitWithTimeout, type Clock } from '../../host/clock.ts'
 import { ticketVerbs } from '../../protocol/ticket-requests.ts'
 import type { Network } from '../network.ts'
 import type { Answer, Ticket } from '../ticket.ts'
@@ -71,7 +71,7 @@ export function createRequestHandler(
 
   /** Sends `More` first if the answer is not immediate, as boothd does. */
   async function announced(answer: Promise<Answer>, client: Client): Promise<Answer> {
-    if ((await atMost(clock, 0, answer)) === undefined) client.reply('More')
+    if ((await awaitWithTimeout(clock, 0, answer)) === undefined) client.reply('More')
     return answer
   }
 

@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import { createServer, type Socket } from 'node:net'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Service } from '../../daemon/service.ts'
-import { countGarbage } from '../../host/garbage.ts'
-import { sparing } from '../../host/sparing.ts'
+import { countGarbage } from '../../host/heap.ts'
+import { rateLimitedWarn } from '../../host/rate-limit.ts'
 import { causeOf, encodeDatagram, encodeMessage, faultOf, noOne, stampAt } from '../wire.ts'
 import { createAuthoriser, type Origin } from './access.ts'
 import { type AnswerOptions, type Client, createRequestHandler } from './answers.ts'
@@ -24,7 +24,7 @@ const requestMs = 5000
 export async function serveClients(options: ClientOptions): Promise<Service> {
   const { self, members, port, key, clock, log } = options
   const host = members.find(one => one.id === self)?.ip as string
-  const warn = sparing(log, clock)
+  const warn = rateLimitedWarn(log, clock)
   const authorise = createAuthoriser({ ...options, keyed: key !== undefined }, clock)
   const answer = createRequestHandler(options)
   const [reading, waiting] = [new Set<Socket>(), new Set<Socket>()]

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { NodeId } from '../../../core/machine.ts'
-import { atMost, type Clock, every } from '../../host/clock.ts'
-import type { Warn } from '../../host/sparing.ts'
+import { awaitWithTimeout, type Clock, every } from '../../host/clock.ts'
+import type { Warn } from '../../host/rate-limit.ts'
 import type { ConfigurationChannel } from '../network.ts'
 import { decodeMessage, encodeMessage, type Offer } from './messages.ts'
 import type { Response } from './replica.ts'
@@ -65,7 +65,7 @@ export function openExchange({ channel, clock, warn, tickets, nameOf, receive }:
       const reply = new Promise<Response | undefined>(resolve => waiting.set(key, resolve))
       const cancel = every(clock, connectionCheckMs, () => channel.connected(to) || waiting.get(key)?.(undefined))
       channel.send(to, bytes)
-      return atMost(clock, replyTimeoutMs, reply).finally(() => {
+      return awaitWithTimeout(clock, replyTimeoutMs, reply).finally(() => {
         cancel()
         waiting.delete(key)
       })

@@ -5,7 +5,7 @@ import { setOf } from '../../../core/value.ts'
 import type { Assembly, ServedHost } from '../../daemon/daemon.ts'
 import type { Service } from '../../daemon/service.ts'
 import { every } from '../../host/clock.ts'
-import { sparing } from '../../host/sparing.ts'
+import { rateLimitedWarn } from '../../host/rate-limit.ts'
 import type { ConfigurationChannel } from '../network.ts'
 import { failed, openExchange } from './exchange.ts'
 import { mismatchesIn } from './local-values.ts'
@@ -54,7 +54,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
     replicas.set(ticket, openReplica({ ticket, host, cib, owner, nameOf, settings, localValues }))
   }
   const tickets = new Set(replicas.keys())
-  const exchange = openExchange({ channel, clock, nameOf, tickets, receive, warn: sparing(log, clock) })
+  const exchange = openExchange({ channel, clock, nameOf, tickets, receive, warn: rateLimitedWarn(log, clock) })
   /** The latest outcome of each ticket and direction. */
   const latest = new Map<string, string>()
   /** By ticket and site, the digest that need not be offered before `until`. */

@@ -9,7 +9,7 @@ import { controllerStack } from '../../../../specs/stacks.ts'
 import { configureNode } from '../../../control/configure.ts'
 import { controlPath, openControl } from '../../../control/control.ts'
 import { whyMissing } from '../../agents/missing.ts'
-import type { Ended, Operation } from '../../agents/operation.ts'
+import type { ActionResult, Operation } from '../../agents/operation.ts'
 import { findIn } from '../../agents/paths.ts'
 import { clusterOf } from '../../cluster.ts'
 import { createResources, type Resources } from '../../resources.ts'
@@ -21,7 +21,7 @@ export interface LoneNode {
   /** Starts and stops, as `start web`. */
   readonly calls: string[]
   /** Results that replace success, keyed as in `calls`. */
-  readonly results: Map<string, Promise<Ended>>
+  readonly results: Map<string, Promise<ActionResult>>
   readonly setQuorum: (quorate: boolean) => void
   readonly close: () => Promise<void>
 }
@@ -46,7 +46,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
   const paths = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], initFolder: folder, path: '' }
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
-  const [calls, results, active] = [[] as string[], new Map<string, Promise<Ended>>(), new Set<string>()]
+  const [calls, results, active] = [[] as string[], new Map<string, Promise<ActionResult>>(), new Set<string>()]
 
   function hear(signal: Named): void {
     const step = nodeStep(node, state, { kind: 'signal', signal: signal as never }, {})
@@ -60,7 +60,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     }
   }
 
-  async function run({ task, resource }: Operation): Promise<Ended> {
+  async function run({ task, resource }: Operation): Promise<ActionResult> {
     if (task === 'meta-data') return { status: 0, code: 0 }
     if (task === 'monitor') return { status: 0, code: active.has(resource) ? 0 : 7 }
     calls.push(`${task} ${resource}`)

@@ -6,7 +6,7 @@ export type Warn = (topic: string, text: string) => void
 const periodMs = 3_600_000
 
 /** Logs the 1st, 2nd, 4th, 8th … warning of each topic in an hour. Warnings quote peers, so each is cut to one short line. */
-export function sparing(log: (text: string) => void, { now }: Pick<Clock, 'now'>): Warn {
+export function rateLimitedWarn(log: (text: string) => void, { now }: Pick<Clock, 'now'>): Warn {
   const counts = new Map<string, number>()
   let since = now()
   return (topic, text) => {

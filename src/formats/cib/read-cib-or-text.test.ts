@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { factsOf } from '../../../conformance/suites/cib-texts/facts.ts'
 import { actionsOf, decide } from '../../policy/decide.ts'
-import { readPosted } from './read-posted.ts'
-import { looksPosted } from './recognise.ts'
+import { readCibOrText } from './read-cib-or-text.ts'
+import { looksLikeCibOrText } from './recognise.ts'
 import { type Element, within } from './xml.ts'
 
 const xml = `[root@a ~]# cibadmin -Q
@@ -169,9 +169,9 @@ Node Attributes:
     + p      : 1`
 
 const texts = { crm, commands, pcs9, pcs10, pcs12 }
-const rootOf = (text: string) => readPosted(text, 'post').root as Element
+const rootOf = (text: string) => readCibOrText(text, 'post').root as Element
 const messagesOf = (text: string, code: string) =>
-  readPosted(text, 'post')
+  readCibOrText(text, 'post')
     .diagnostics.filter(one => one.code === code)
     .map(({ span, message }) => `${span.line}:${span.column} ${message}`)
 const planned = (text: string) =>
@@ -194,7 +194,7 @@ describe.each(Object.entries(texts))('%s', (_, text) => {
   ])('the text %s has the same content as the XML', (_, posted) => {
     expect(messagesOf(posted, 'CB008')).toEqual([])
     expect(factsOf(rootOf(posted))).toEqual(factsOf(rootOf(xml)))
-    expect(looksPosted(posted)).toBe(true)
+    expect(looksLikeCibOrText(posted)).toBe(true)
   })
 })
 
@@ -242,7 +242,7 @@ test('any mixture of lines and words is read or refused, with positions inside t
   fc.assert(
     fc.property(fc.array(changed, { minLength: 8, maxLength: 30 }), lines => {
       const text = lines.join('\n')
-      const { root, diagnostics } = readPosted(text, 'post')
+      const { root, diagnostics } = readCibOrText(text, 'post')
       expect(root === undefined).toBe(diagnostics.some(one => one.severity === 'error'))
       expect(diagnostics.filter(({ span }) => span.line > lines.length || span.start > text.length)).toEqual([])
       if (root) decide(root, 0)

@@ -34,7 +34,7 @@ export function parentConfig({ satellites, capacities, ring }: SatellitesFile): 
 }
 
 /** The start options of a ring node that has satellites. */
-export interface Parenthood {
+export interface ParentOptions {
   readonly listing: Listing
   /** The machine at the other end. */
   readonly satellite: Receiver
@@ -56,7 +56,7 @@ export interface ParentService {
   readonly service: (ring: () => readonly NodeConf[]) => Service
 }
 
-export function parentService(node: Node, parenthood: Parenthood, ports: ParentPorts): ParentService {
+export function parentService(node: Node, parenthood: ParentOptions, ports: ParentPorts): ParentService {
   const { host, counters, log } = ports
   const index = node.stack.machines.findIndex(machine => machine.name === 'Parent')
   const parent = node.stack.machines[index]

@@ -1,9 +1,9 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
-import { codes, type Ended, statuses, undegraded } from './agents/operation.ts'
+import { codes, type ActionResult, statuses, undegraded } from './agents/operation.ts'
 
 /** The log line for a finished action. Undefined for a recurring monitor that had the expected result or was cancelled. */
-export function endedText(job: Job, { status, code: exit, reason }: Ended): string | undefined {
+export function resultText(job: Job, { status, code: exit, reason }: ActionResult): string | undefined {
   const { name, task, interval, expected } = job
   const code = undegraded(exit)
   if (interval > 0 && (code === expected || status === statuses.cancelled)) return undefined
@@ -31,7 +31,7 @@ function codeText(code: number): string {
   return `${code} (${meanings[undegraded(code)] ?? 'error'})`
 }
 
-export function degradedText({ name }: Job, { code, reason }: Ended): string {
+export function degradedText({ name }: Job, { code, reason }: ActionResult): string {
   if (undegraded(code) === code) return `${name} is no longer degraded`
   return `${name} is active but degraded${reason === undefined ? '' : `: ${reason}`}`
 }

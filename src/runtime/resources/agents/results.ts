@@ -1,19 +1,19 @@
-import { codes, type Ended, statuses } from './operation.ts'
+import { codes, type ActionResult, statuses } from './operation.ts'
 import type { Outcome } from './program.ts'
 
 const actionsWithOutput = ['meta-data', 'validate-all', 'list']
 const maxReasonLength = 1_000
 
-export function notInstalled(reason: string): Ended {
+export function notInstalled(reason: string): ActionResult {
   return { status: statuses.notInstalled, code: codes.notInstalled, reason }
 }
 
-export function unimplemented(standard: string, task: string): Ended {
+export function unimplemented(standard: string, task: string): ActionResult {
   return { status: statuses.error, code: codes.unimplemented, reason: `${standard} resources have no action ${task}` }
 }
 
 /** Converts the outcome of an agent's process to the result of its action. `mapped` translates an exit code to an OCF code. */
-export function resultOf(outcome: Outcome, task: string, timeout: number, mapped: (code: number) => number): Ended {
+export function resultOf(outcome: Outcome, task: string, timeout: number, mapped: (code: number) => number): ActionResult {
   const { generic } = codes
   switch (outcome.kind) {
     case 'exited': {

@@ -27,7 +27,7 @@ type Action = { readonly at: number } & (
 )
 
 /** Runs the plan, and returns the trace lines of all nodes in the order in which they were written. */
-export function rehearse(
+export function simulateRun(
   machineOf: (name: string) => AnyMachine,
   { setup = () => ring, nodes, seed, links = calmLinks, options = {}, acts }: RunPlan,
 ): { readonly node: NodeId; readonly line: string }[] {

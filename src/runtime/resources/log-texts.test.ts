@@ -4,7 +4,7 @@ import { present } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { rec } from '../../core/value.ts'
 import { cib, clusterIn, job, trial } from './testing/cib.ts'
-import { endedText, fencingCause } from './words.ts'
+import { resultText, fencingCause } from './log-texts.ts'
 
 const watch = { interval: 1_000 }
 test.each([
@@ -19,7 +19,7 @@ test.each([
   [job('web', 'monitor', { expected: 7 }), { status: 0, code: 191 }, 'web runs here, promoted'],
   [job('web', 'monitor', watch), { status: 0, code: 0 }, undefined],
   [job('web', 'monitor', watch), { status: 1, code: 1, reason: 'monitor was cancelled' }, undefined],
-])('the job %j with the result %j is logged as: %s', (one, how, text) => expect(endedText(one, how)).toBe(text))
+])('the job %j with the result %j is logged as: %s', (one, how, text) => expect(resultText(one, how)).toBe(text))
 
 test('a node is fenced because it is unseen, or because a stop failed there', () => {
   const [alpha] = clusterIn(cib(trial('web'))).cib.nodes.items as [NodeEntry]

@@ -28,7 +28,7 @@ export function readScore(text: string): number | null {
   return number === null ? null : Math.max(-infinity, Math.min(infinity, number))
 }
 
-export function readTruth(text: string): boolean | null {
+export function readBoolean(text: string): boolean | null {
   const word = text.toLowerCase()
   if (['true', 'on', 'yes', 'y', '1'].includes(word)) return true
   return ['false', 'off', 'no', 'n', '0'].includes(word) ? false : null

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { printStatus } from '../../report/status-text.ts'
 import { createSim } from '../../simulate/sim.ts'
 import { calmLinks } from '../../simulate/sim-net.ts'
-import { listening } from '../groups/listeners.ts'
+import { signalDispatcher } from '../groups/listeners.ts'
 import { clusterOf } from '../testing/cluster.ts'
 import { shipped } from '../testing/specs.ts'
-import { narrator, type Status } from './narrate.ts'
+import { createEventLogger, type Status } from './event-log.ts'
 
 const { corosync } = await shipped()
 
@@ -13,9 +13,9 @@ test('a node logs its events, logs each quorum verdict once, and reports the las
   const nodes = clusterOf(corosync, [1, 2])
   const lines: string[] = []
   const told = new Map(
-    nodes.map(node => [node.self, narrator(node, ({ text }) => node.self === 1 && lines.push(text))] as const),
+    nodes.map(node => [node.self, createEventLogger(node, ({ text }) => node.self === 1 && lines.push(text))] as const),
   )
-  const hear = new Map([...told].map(([node, one]) => [node, listening([one])] as const))
+  const hear = new Map([...told].map(([node, one]) => [node, signalDispatcher([one])] as const))
   const sim = createSim({
     nodes,
     seed: 1,

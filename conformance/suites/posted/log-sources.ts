@@ -5,7 +5,7 @@ import { survey } from '../../../src/logs/survey.ts'
 import { type Teller, tellersOf } from '../../../src/logs/tellers.ts'
 
 /** Reads the logs of one cluster, gzipped or not, and groups them by the node that wrote them. */
-export async function tellersIn(files: readonly string[]): Promise<readonly Teller[]> {
+export async function logSourcesIn(files: readonly string[]): Promise<readonly Teller[]> {
   const given = []
   for (const file of files) {
     const text = {

@@ -6,7 +6,7 @@ import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
 
 /** The dependencies that all parts of a node's resource manager share. */
-export interface Surroundings {
+export interface ResourceContext {
   readonly cluster: () => Cluster
   /** The index of this node among the nodes of the CIB. */
   readonly here: () => number

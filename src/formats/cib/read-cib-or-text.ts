@@ -4,9 +4,9 @@ import { monitorText } from './text/monitor-xml.ts'
 import { readText } from './text/read-text.ts'
 
 /** Reads a CIB as XML, or as the text of pcs or crm. Missing information is assumed, so the result is for analysis only. */
-export function readPosted(text: string, file: string): ReadCib {
+export function readCibOrText(text: string, file: string): ReadCib {
   if (isXml(text)) return readCib(text, file)
-  if (isMonitorXml(text)) return readPosted(monitorText(text), file)
+  if (isMonitorXml(text)) return readCibOrText(monitorText(text), file)
   // The shell command that printed the XML may precede it.
   const begin = text.slice(0, 4_096).search(/^ *<cib[\s>]/m)
   if (begin < 0) return cibFrom(readText(text, file), text, file)

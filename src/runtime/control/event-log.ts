@@ -63,7 +63,7 @@ interface QuorumChanged {
  * Logs one line for each notable signal. Known signals have their own wording, internal ones are skipped, and any other is logged by
  * its name.
  */
-export function narrator(node: Node, log: (entry: LogEntry) => void): EventLogger {
+export function createEventLogger(node: Node, log: (entry: LogEntry) => void): EventLogger {
   let regular: Regular | undefined
   let quorum: QuorumChanged | undefined
   const internal = new Set([
