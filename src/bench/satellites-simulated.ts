@@ -59,7 +59,7 @@ function follow({ clock, observers, machines }: World, stages: Stage[]): void {
   }
   clock.at(rebalance.at - 1, () => begin('rebalance after its return'))
   observers.push({
-    hears: ({ machine }, kind) => {
+    handlerFor: ({ machine }, kind) => {
       if (machine !== machines[0]) return undefined
       if (kind === 'Adopted') return signal => adopt(signal as Adopted)
       return kind === 'Regular' ? signal => install(signal as Regular) : undefined

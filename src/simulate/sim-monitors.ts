@@ -7,7 +7,7 @@ export interface Watching {
   readonly step: (node: NodeId, step: NodeStep) => void
   readonly crash: (node: NodeId) => void
   /** Passes a signal of the world to the monitors, attributed to the node `at`. */
-  readonly hear: (signal: Named, at: NodeId) => void
+  readonly sendSignal: (signal: Named, at: NodeId) => void
   /** The first assertion that did not hold. */
   readonly broken: () =>
     | { readonly monitor: string; readonly property: string; readonly site: string; readonly node: NodeId }
@@ -50,7 +50,7 @@ export function watchers(
       for (const { effects } of parts)
         for (const effect of effects) if (effect.kind === 'emit') see(node, effect.signal)
     },
-    hear: (signal, at) => see(at, signal),
+    sendSignal: (signal, at) => see(at, signal),
     crash: node => see(node, rec({ kind: 'crash' })),
     broken: () => broken,
     field: (monitor, field) => {

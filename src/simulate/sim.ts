@@ -125,7 +125,7 @@ export function createSim(options: SimOptions): Sim {
           nodes: [...simNodes.keys()].sort((a, b) => a - b),
           up,
           connected: (a, b) => connections.reaches(a, b) && connections.reaches(b, a),
-          signal: (node, signal) => void simNode(node).host?.hear(signal),
+          signal: (node, signal) => void simNode(node).host?.sendSignal(signal),
           handles: (node, signal) => hears(simNode(node).node.stack, signal),
         })
       : undefined
@@ -248,7 +248,7 @@ export function createSim(options: SimOptions): Sim {
       at.waiting = undefined
       for (const act of waiting) whenRunning(at, act)
     },
-    signal: (node, signal) => afterStep(simNode(node).host?.hear(signal) ?? false),
+    signal: (node, signal) => afterStep(simNode(node).host?.sendSignal(signal) ?? false),
     fire: (node, machine, timer) => afterStep(simNode(node).host?.fire(machine, timer) ?? false),
     reconnected: () => views?.settle(),
     run: ms => clock.run(clock.now() + ms, () => halted !== undefined),

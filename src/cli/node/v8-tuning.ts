@@ -32,7 +32,7 @@ export function optimiseForTraffic(): Service {
   const expects = (signal: Named): void =>
     void ((signal as Expecting).satellites.size >= 50 && setBudget(budgets.usual))
   return {
-    hears: kind =>
+    handlerFor: kind =>
       kind === 'CpgDeliver' || kind === 'Adopted' ? delivered : kind === 'Expecting' ? expects : undefined,
   }
 }

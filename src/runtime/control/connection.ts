@@ -28,7 +28,7 @@ export interface ControlHandlers {
 
 /** The node's side of one connection. No method blocks. */
 export interface Client {
-  readonly tell: (json: string) => void
+  readonly sendLine: (json: string) => void
   readonly deliver: (delivery: DeliveryParts, line: () => string) => void
   /** Closes the connection once the pending output is written. */
   readonly end: () => void
@@ -94,7 +94,7 @@ export function serveClient(socket: Socket, number: number, { answer, gone }: Co
     return true
   }
 
-  function tell(json: string): void {
+  function sendLine(json: string): void {
     if (!mayWrite()) return
     encoding.text(json)
     if (encoding.waiting() > flushThreshold) flush()
@@ -131,7 +131,7 @@ export function serveClient(socket: Socket, number: number, { answer, gone }: Co
       .catch((error: Error) => ({ error: error.message }))
       .then(result => {
         busy = false
-        tell(JSON.stringify(result))
+        sendLine(JSON.stringify(result))
         serveRequests()
       })
   }
@@ -180,18 +180,18 @@ export function serveClient(socket: Socket, number: number, { answer, gone }: Co
   }
 
   function handle(request: Request | FramesRequest | BadRequest): void {
-    if ('error' in request) tell(JSON.stringify(request))
+    if ('error' in request) sendLine(JSON.stringify(request))
     else if (request.do === 'frames') beginFrames()
     else {
       const answered = answer(request, number)
       if (answered instanceof Promise) wait(answered)
-      else tell(JSON.stringify(answered))
+      else sendLine(JSON.stringify(answered))
     }
   }
 
   /** Acknowledges in the current encoding. After that, both sides use frames. */
   function beginFrames(): void {
-    tell('{"result":"Ok"}')
+    sendLine('{"result":"Ok"}')
     if (framed) return
     framed = true
     flush()
@@ -217,7 +217,7 @@ export function serveClient(socket: Socket, number: number, { answer, gone }: Co
     gone(number)
   })
   return {
-    tell,
+    sendLine,
     deliver,
     end: () => {
       flush()

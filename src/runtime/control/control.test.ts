@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Json } from '../../trace/values.ts'
 import { readRequest } from '../protocol/request.ts'
-import { ask, type Control, follow, openControl, type ControlHandlers } from './control.ts'
+import { ask, type Control, type ControlHandlers, follow, openControl } from './control.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-control-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -235,7 +235,7 @@ describe('a control socket', () => {
     await new Promise(resolve => client.once('data', resolve))
     client.pause()
     const line = JSON.stringify({ event: 'deliver', body: 'x'.repeat(100_000) })
-    for (let i = 0; i < 200; i++) control.tell(1, line)
+    for (let i = 0; i < 200; i++) control.sendLine(1, line)
     let text = ''
     client
       .resume()
@@ -250,7 +250,7 @@ describe('a control socket', () => {
     expect(events.at(-1)).toMatchObject({ event: 'dropped', waiting: expect.any(Number) })
     expect(events.length).toBeLessThan(120)
     await vi.waitFor(() => expect(gone).toEqual([1]))
-    control.tell(1, line)
+    control.sendLine(1, line)
   })
   test('reads no further while a client does not read its answers', async () => {
     const socket = fresh()
@@ -328,7 +328,7 @@ describe('a control socket', () => {
     const told: Json[] = []
     const ended = follow(socket, { do: 'watch' }, line => told.push(line))
     await vi.waitFor(() => expect(told).toEqual([{}]))
-    for (let i = 0; i < 3; i++) control.tell(1, `{"i":${i}}`)
+    for (let i = 0; i < 3; i++) control.sendLine(1, `{"i":${i}}`)
     await control.close()
     await ended
     expect(told).toEqual([{}, { i: 0 }, { i: 1 }, { i: 2 }])

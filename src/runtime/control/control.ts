@@ -11,7 +11,7 @@ import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
 import { countRequest } from '../host/heap.ts'
-import { type Client, maxLineBytes, type ControlHandlers, serveClient } from './connection.ts'
+import { type Client, type ControlHandlers, maxLineBytes, serveClient } from './connection.ts'
 import { Quota } from './quota.ts'
 
 const maxClients = 64
@@ -22,7 +22,7 @@ export type { ControlHandlers } from './connection.ts'
 
 export interface Control {
   /** Sends one line, given without its newline, to a client if it is still connected. It never blocks. */
-  readonly tell: (client: number, line: string) => void
+  readonly sendLine: (client: number, line: string) => void
   /** Sends a group message to clients, as a line or as a frame according to each client's encoding. */
   readonly deliver: (clients: Iterable<number>, delivery: DeliveryParts, line: () => string) => void
   readonly close: () => Promise<void>
@@ -50,7 +50,7 @@ export async function openControl(path: string, served: ControlHandlers): Promis
   server.maxConnections = maxClients
   await listen(server, path)
   return {
-    tell: (client, line) => clients.get(client)?.tell(line),
+    sendLine: (client, line) => clients.get(client)?.sendLine(line),
     deliver: (to, delivery, line) => {
       for (const client of to) clients.get(client)?.deliver(delivery, line)
     },

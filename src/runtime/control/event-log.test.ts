@@ -15,12 +15,12 @@ test('a node logs its events, logs each quorum verdict once, and reports the las
   const told = new Map(
     nodes.map(node => [node.self, createEventLogger(node, ({ text }) => node.self === 1 && lines.push(text))] as const),
   )
-  const hear = new Map([...told].map(([node, one]) => [node, signalDispatcher([one])] as const))
+  const sendSignal = new Map([...told].map(([node, one]) => [node, signalDispatcher([one])] as const))
   const sim = createSim({
     nodes,
     seed: 1,
     world: { kind: 'links', links: calmLinks },
-    observe: (node, step) => hear.get(node)?.(step),
+    observe: (node, step) => sendSignal.get(node)?.(step),
   })
   expect(told.get(1)?.status(sim.state(1))).toEqual({ phase: 'Gather' })
   sim.start(1)

@@ -121,7 +121,7 @@ export function createEventLogger(node: Node, log: (entry: LogEntry) => void): E
   }
 
   return {
-    hears: kind => {
+    handlerFor: kind => {
       const format = formatters[kind]
       // Signals between machines are not logged.
       if (!format && internal.has(kind)) return undefined

@@ -17,7 +17,7 @@ import {
 } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
 import { readFrame } from '../protocol/request.ts'
-import { ask, type Control, openControl, type ControlHandlers } from './control.ts'
+import { ask, type Control, type ControlHandlers, openControl } from './control.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-frames-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -325,7 +325,7 @@ describe('deliveries', () => {
     for (const other of others) other.write('{"do":"status"}\n')
     await vi.waitFor(() => expect(text).toBe('{"got":"status"}\n'.repeat(2)))
     control.deliver([1, 2, 3], given, line)
-    control.tell(1, '{"event":"ring"}')
+    control.sendLine(1, '{"event":"ring"}')
     await vi.waitFor(() => expect(text).toContain('{"event":"deliver"}\n'.repeat(2)))
     await vi.waitFor(() => expect(framedOne.frames).toHaveLength(4))
     expect(framedOne.frames.slice(2)).toEqual([framedOne.frames[1], { event: 'ring' }])

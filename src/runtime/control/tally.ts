@@ -41,7 +41,7 @@ export function createTally(): Tally {
       const first = parts[0]
       if (first?.input.kind === 'message' && first.input.message.kind === 'Token' && !first.refused) counts.tokens++
     },
-    hears: kind => handlers[kind],
+    handlerFor: kind => handlers[kind],
     counts: () => ({ ...counts }),
   }
 }

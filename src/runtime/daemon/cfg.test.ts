@@ -27,8 +27,8 @@ function served() {
     log: () => undefined,
     reload: () => new Promise<undefined>(resolve => setImmediate(() => resolve(doing('reload')()))),
   }
-  const service = cfgService({ daemon, hear: () => true, activateKey: doing('key'), runsResources: true })
-  return { done, order: (kind: string, fields = {}) => service.hears(kind)?.(rec({ kind, ...fields })) }
+  const service = cfgService({ daemon, sendSignal: () => true, activateKey: doing('key'), runsResources: true })
+  return { done, order: (kind: string, fields = {}) => service.handlerFor(kind)?.(rec({ kind, ...fields })) }
 }
 
 test('a key is read before it is used', async () => {

@@ -7,14 +7,14 @@ import type { Assembly } from './daemon.ts'
 
 interface CfgParts {
   readonly daemon: Pick<Assembly, 'reload' | 'leave' | 'kill' | 'log' | 'system'>
-  readonly hear: Host['hear']
+  readonly sendSignal: Host['sendSignal']
   /** Encrypts with the key or cipher that the last reload read. */
   readonly activateKey: () => void
   readonly runsResources: boolean
 }
 
 /** Carries out the orders of the machine `Cfg`, which `corosync-cfgtool` may cause on any member. */
-export function cfgService({ daemon, hear, activateKey, runsResources }: CfgParts): Listener {
+export function cfgService({ daemon, sendSignal, activateKey, runsResources }: CfgParts): Listener {
   const { log } = daemon
   const { soon } = daemon.system.clock
   // Reloads and key changes run in sequence, so that a key is read before it is used.
@@ -23,7 +23,7 @@ export function cfgService({ daemon, hear, activateKey, runsResources }: CfgPart
   async function reload({ from, client }: ReloadOrdered): Promise<void> {
     log('reload', `node ${from} asks for a reload`)
     const succeeded = (await daemon.reload()) === undefined
-    if (client !== null) hear(rec({ kind: 'ReloadEnded', client, succeeded }))
+    if (client !== null) sendSignal(rec({ kind: 'ReloadEnded', client, succeeded }))
   }
 
   function kill({ from, reason }: KillOrdered): void {
@@ -49,5 +49,5 @@ export function cfgService({ daemon, hear, activateKey, runsResources }: CfgPart
       log('shutdown', `shutdown vetoed by clients of libcfg: ${refused} refused, ${silent} did not reply in time`)
     },
   }
-  return { hears: kind => handlers[kind] }
+  return { handlerFor: kind => handlers[kind] }
 }

@@ -13,7 +13,11 @@ function stage(services: (events: string[], daemon: Assembly) => readonly Servic
     files: { ...realSystem.files, makeFolder: () => undefined },
     openControl: async (_, served) => {
       control = served
-      return { tell: () => undefined, deliver: () => undefined, close: async () => void events.push('close control') }
+      return {
+        sendLine: () => undefined,
+        deliver: () => undefined,
+        close: async () => void events.push('close control'),
+      }
     },
   }
   const started = startDaemon(

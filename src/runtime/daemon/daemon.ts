@@ -59,7 +59,7 @@ export interface ServedHost extends Host {
 }
 
 /** The interface through which hosts and services are added to a starting daemon. */
-export interface Assembly extends Daemon, Pick<Control, 'tell' | 'deliver'> {
+export interface Assembly extends Daemon, Pick<Control, 'sendLine' | 'deliver'> {
   readonly system: System
   readonly log: Log
   /** As `stop`, but it never hurries a stop, and the next `stop` counts as the first. */
@@ -166,7 +166,7 @@ export async function startDaemon(
       log,
       serve,
       host,
-      tell: control.tell,
+      sendLine: control.sendLine,
       deliver: control.deliver,
     })
   } catch (error) {
@@ -213,7 +213,7 @@ function openHost(
     incarnation,
     serve: services => {
       serve(services)
-      observers.push(signalDispatcher(services.flatMap(({ hears }) => (hears ? [{ hears }] : []))))
+      observers.push(signalDispatcher(services.flatMap(({ handlerFor }) => (handlerFor ? [{ handlerFor }] : []))))
       observers.push(...services.flatMap(one => one.observe ?? []))
     },
   }

@@ -35,10 +35,10 @@ export function leaveService(host: Host, clock: Clock): Service {
   let left: (() => void) | undefined
   return {
     // The messages of this step are sent before the shutdown continues.
-    hears: kind => (kind === 'Leave' ? () => left && clock.soon(left) : undefined),
+    handlerFor: kind => (kind === 'Leave' ? () => left && clock.soon(left) : undefined),
     shutdown: () => {
       const leaving = new Promise<void>(resolve => (left = resolve))
-      host.hear(rec({ kind: 'ShutDown' }))
+      host.sendSignal(rec({ kind: 'ShutDown' }))
       return awaitWithTimeout(clock, leaveTimeout, leaving)
     },
   }

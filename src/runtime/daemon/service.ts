@@ -10,7 +10,7 @@ export type Handlers = { readonly [V in Verb]?: Handler<V> }
 /** One function of a daemon, which connects the spec's machines to the outside. It makes no protocol decision. */
 export interface Service {
   /** Returns the handler for a signal of its host, if the service consumes that signal. */
-  readonly hears?: Listener['hears']
+  readonly handlerFor?: Listener['handlerFor']
   /** Called for each step of its host, after the handlers of the signals. */
   readonly observe?: (step: NodeStep) => void
   /** The requests on the control socket that it answers. */

@@ -20,13 +20,13 @@ const refusals: Readonly<Record<string, string>> = {
 }
 
 /** Offers libcfg's shutdown protocol on the control socket. Its clients and those of libcfg can veto each other's requests. */
-export function shutdownRequests(hear: Host['hear'], tell: Assembly['tell']): Service {
+export function shutdownRequests(sendSignal: Host['sendSignal'], sendLine: Assembly['sendLine']): Service {
   const clients = new Map<number, { respond?: (answer: Json) => void }>()
 
   function ask(client: number, kind: string, fields: object): Promise<Json> {
     return new Promise(respond => {
       clients.set(client, { respond })
-      if (!hear(rec({ kind, client, ...fields }))) respond({ error: 'this node has no cfg service' })
+      if (!sendSignal(rec({ kind, client, ...fields }))) respond({ error: 'this node has no cfg service' })
     })
   }
 
@@ -37,21 +37,21 @@ export function shutdownRequests(hear: Host['hear'], tell: Assembly['tell']): Se
     },
     ShutdownProposed: signal => {
       const { client, mode } = signal as ShutdownProposed
-      if (clients.has(client)) tell(client, JSON.stringify({ event: 'shutdown', vetoable: mode === 'Vetoable' }))
+      if (clients.has(client)) sendLine(client, JSON.stringify({ event: 'shutdown', vetoable: mode === 'Vetoable' }))
     },
   }
   return {
-    hears: kind => handlers[kind],
+    handlerFor: kind => handlers[kind],
     requests: {
       shutdown: ({ mode = 'vetoable' }, client) => ask(client, 'AskShutdown', { mode: modes[mode], timeout }),
       'shutdown-reply': ({ agrees }, client) => ask(client, 'ReplyToShutdown', { agrees }),
       'shutdown-track': (_, client) => {
         clients.set(client, {})
-        return hear(rec({ kind: 'TrackShutdowns', client }))
+        return sendSignal(rec({ kind: 'TrackShutdowns', client }))
           ? { done: true }
           : { error: 'this node has no cfg service' }
       },
     },
-    gone: client => void (clients.delete(client) && hear(rec({ kind: 'CfgClientGone', client }))),
+    gone: client => void (clients.delete(client) && sendSignal(rec({ kind: 'CfgClientGone', client }))),
   }
 }

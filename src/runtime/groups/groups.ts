@@ -24,9 +24,9 @@ export interface Groups extends Listener {
 
 interface GroupPorts {
   /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
-  readonly hear: (signal: Named) => boolean
+  readonly sendSignal: (signal: Named) => boolean
   /** Sends a client one line, given without its newline. */
-  readonly tell: (client: number, line: string) => void
+  readonly sendLine: (client: number, line: string) => void
   /** Sends a group message to clients. `line` is called only for clients that use JSON lines. */
   readonly deliver: (clients: Iterable<number>, delivery: DeliveryParts, line: () => string) => void
 }
@@ -65,7 +65,7 @@ interface TotemConfchg extends ForClients {
 /** The constructor is prepared once, because every multicast needs it. */
 const mcast = maker<Rec & Named & Readonly<Record<string, string | number>>>('kind', 'client', 'body', 'size')
 
-export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
+export function createGroups({ sendSignal, sendLine, deliver }: GroupPorts): Groups {
   let answer: string | undefined
   /** Caches the JSON name of the group of the last delivery. */
   let lastGroup = { group: '', json: '""' }
@@ -77,7 +77,7 @@ export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
 
   function submit(signal: Named): Answer {
     answer = undefined
-    if (!hear(signal)) return { error: 'this node has no process groups' }
+    if (!sendSignal(signal)) return { error: 'this node has no process groups' }
     return answer === undefined ? { error: 'the node has stopped' } : { result: answer }
   }
 
@@ -96,7 +96,7 @@ export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
 
   const broadcast = (eventOf: (signal: Named) => Json) => (signal: Named) => {
     const line = JSON.stringify(eventOf(signal))
-    for (const client of (signal as unknown as ForClients).clients) tell(client, line)
+    for (const client of (signal as unknown as ForClients).clients) sendLine(client, line)
   }
 
   /** Builds the same text as `JSON.stringify`, but faster: numbers and base64 need no escaping, and the group seldom changes. */
@@ -114,8 +114,8 @@ export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
   }
   return {
     ask,
-    gone: client => void hear(rec({ kind: 'CpgFinalize', client })),
-    hears: kind => handlers[kind],
+    gone: client => void sendSignal(rec({ kind: 'CpgFinalize', client })),
+    handlerFor: kind => handlers[kind],
   }
 }
 

@@ -4,13 +4,13 @@ import type { NodeStep } from '../../core/stack.ts'
 /** A subscriber to the signals that a node's machines emit, to each other or to the outside. */
 export interface Listener {
   /** Returns the handler for signals of this kind, if there is one. It is called once for each kind. */
-  readonly hears: (kind: string) => ((signal: Named) => void) | undefined
+  readonly handlerFor: (kind: string) => ((signal: Named) => void) | undefined
 }
 
 export function combineListeners(listeners: readonly Listener[]): Listener {
   return {
-    hears: kind => {
-      const all = listeners.flatMap(one => one.hears(kind) ?? [])
+    handlerFor: kind => {
+      const all = listeners.flatMap(one => one.handlerFor(kind) ?? [])
       if (all.length === 0) return undefined
       return signal => {
         for (const handle of all) handle(signal)
@@ -26,7 +26,7 @@ export function signalDispatcher(listeners: readonly Listener[]): (step: NodeSte
   function handlersOf(kind: string): readonly ((signal: Named) => void)[] {
     let all = known.get(kind)
     if (!all) {
-      all = listeners.flatMap(one => one.hears(kind) ?? [])
+      all = listeners.flatMap(one => one.handlerFor(kind) ?? [])
       known.set(kind, all)
     }
     return all

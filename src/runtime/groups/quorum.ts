@@ -31,9 +31,9 @@ interface QuorumPorts {
   readonly node: Node
   readonly clock: Clock
   /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
-  readonly hear: (signal: Named) => boolean
+  readonly sendSignal: (signal: Named) => boolean
   /** Sends a client one line, given without its newline. */
-  readonly tell: (client: number, line: string) => void
+  readonly sendLine: (client: number, line: string) => void
   /** Returns the current status, or `undefined` if the node counts no votes. */
   readonly status: (shown: ShownRing) => QuorumStatus | undefined
   /** If set, requests to change a node's votes are refused with this reason. */
@@ -47,7 +47,7 @@ interface Answered {
 
 const noVotequorum = { error: 'this node does not run votequorum' }
 
-export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedVotes }: QuorumPorts): Quorum {
+export function createQuorum({ node, clock, sendSignal, sendLine, status: statusOf, fixedVotes }: QuorumPorts): Quorum {
   const { self, stack } = node
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
   /** Collects the answer while a request's step runs. */
@@ -67,7 +67,7 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
     const outcome: { answer?: Answered; reason?: string } = {}
     pending = outcome
     stepped = false
-    const taken = hear(signal)
+    const taken = sendSignal(signal)
     pending = undefined
     if (!taken) return noVotequorum
     if (!stepped) return { error: 'the node has stopped' }
@@ -99,7 +99,7 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
     for (const [client, before] of watching) {
       if (now === before) continue
       watching.set(client, now)
-      tell(client, now)
+      sendLine(client, now)
     }
   }
 
@@ -140,7 +140,7 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedV
     ask: (client, request) => ask(client, request) as Json | Promise<Json>,
     command,
     register,
-    hears: kind => (kind === 'Answered' ? onAnswered : undefined),
+    handlerFor: kind => (kind === 'Answered' ? onAnswered : undefined),
     gone: client => void watching.delete(client),
     observe: step => {
       stepped = true

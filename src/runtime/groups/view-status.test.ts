@@ -24,16 +24,16 @@ function cluster(ids: readonly NodeId[]) {
     nodes.map(node => {
       const lines: string[] = []
       const narrated = createEventLogger(node, ({ event, text }) => event === 'Published' && lines.push(text))
-      return [node.self, { hear: signalDispatcher([narrated]), lines, node }] as const
+      return [node.self, { sendSignal: signalDispatcher([narrated]), lines, node }] as const
     }),
   )
   const of = (id: NodeId) =>
-    told.get(id) as { hear: ReturnType<typeof signalDispatcher>; lines: string[]; node: (typeof nodes)[number] }
+    told.get(id) as { sendSignal: ReturnType<typeof signalDispatcher>; lines: string[]; node: (typeof nodes)[number] }
   const sim = createSim({
     nodes,
     seed: 1,
     world: { kind: 'links', links: calmLinks },
-    observe: (id, step) => of(id).hear(step),
+    observe: (id, step) => of(id).sendSignal(step),
   })
   return {
     sim,

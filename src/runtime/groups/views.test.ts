@@ -28,11 +28,11 @@ function service(underWay = 10_000, group: string | null = 'g') {
     return emitted.filter(one => one.kind !== 'Multicast' && one.kind !== 'Judged')
   }
   const take = (signal: Named) => run({ kind: 'signal', signal })
-  const hear = (payload: Value, from: number) => take(rec({ kind: 'Deliver', payload, from }))
+  const sendSignal = (payload: Value, from: number) => take(rec({ kind: 'Deliver', payload, from }))
   /** Delivers all multicasts so far, and those that they cause. */
   const echo = (): Any[] => {
     const told: Any[] = []
-    for (let next = sent.shift(); next !== undefined; next = sent.shift()) told.push(...hear(next, 1))
+    for (let next = sent.shift(); next !== undefined; next = sent.shift()) told.push(...sendSignal(next, 1))
     return told
   }
   function install(seq: number, quorate = true): void {
@@ -43,7 +43,7 @@ function service(underWay = 10_000, group: string | null = 'g') {
     take(rec({ kind: 'SyncDone', ring }))
   }
   run({ kind: 'start' })
-  return { take, hear, echo, install, sent, status: () => viewStatus(node, state) }
+  return { take, sendSignal, echo, install, sent, status: () => viewStatus(node, state) }
 }
 
 const viewId = (seq: number, generation = 1) =>
@@ -139,14 +139,14 @@ describe('messages', () => {
     expect(echo().find(one => one.kind === 'ViewDropped')).toMatchObject({ client: 7, count: 1 })
   })
   test('of another group, or of nodes that do not participate, are ignored', () => {
-    const { hear, take, echo, install, status } = service()
+    const { sendSignal, take, echo, install, status } = service()
     install(4)
     const enters = (group: string) => rec({ kind: 'FilterMcast', group, message: rec({ kind: 'Enters' }) })
     take(join(7))
     echo()
-    hear(enters('h'), 2)
+    sendSignal(enters('h'), 2)
     expect(status()?.phase).toBe('stable')
-    hear(enters('g'), 2)
+    sendSignal(enters('g'), 2)
     expect(status()?.phase).toBe('exchanging')
   })
 })

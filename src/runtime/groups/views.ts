@@ -23,9 +23,9 @@ export interface Views extends Listener {
 interface ViewPorts {
   readonly node: Node
   /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
-  readonly hear: (signal: Named) => boolean
+  readonly sendSignal: (signal: Named) => boolean
   /** Sends a client one line, given without its newline. */
-  readonly tell: (client: number, line: string) => void
+  readonly sendLine: (client: number, line: string) => void
 }
 
 interface Position {
@@ -39,14 +39,14 @@ interface Outcome {
   refusal?: string
 }
 
-export function createViews({ node, hear, tell }: ViewPorts): Views {
+export function createViews({ node, sendSignal, sendLine }: ViewPorts): Views {
   const filter = node.stack.machines.findIndex(one => one.name === 'ViewFilter')
   let pending: Outcome | undefined
 
   function submit(signal: Named): Outcome | undefined {
     const outcome: Outcome = {}
     pending = outcome
-    const taken = hear(signal)
+    const taken = sendSignal(signal)
     pending = undefined
     return taken ? outcome : undefined
   }
@@ -76,13 +76,13 @@ export function createViews({ node, hear, tell }: ViewPorts): Views {
 
   function forward(signal: Named): void {
     const event = eventOf(signal)
-    if (event) tell((signal as unknown as { readonly client: number }).client, JSON.stringify(event))
+    if (event) sendLine((signal as unknown as { readonly client: number }).client, JSON.stringify(event))
   }
 
   return {
     ask,
-    gone: client => void hear(rec({ kind: 'ViewFinalize', client })),
-    hears: kind => (kind === 'ViewAnswer' ? onAnswer : events.has(kind) ? forward : undefined),
+    gone: client => void sendSignal(rec({ kind: 'ViewFinalize', client })),
+    handlerFor: kind => (kind === 'ViewAnswer' ? onAnswer : events.has(kind) ? forward : undefined),
     observe: step => {
       const refusal = pending && refusalOf(node.stack, step, filter)
       if (pending && refusal !== undefined) pending.refusal = refusal

@@ -140,7 +140,7 @@ describe('a step', () => {
     host.start()
     expect(log).toEqual(['record', 'record', 'save 0', 'observe'])
     log.length = 0
-    host.hear(look)
+    host.sendSignal(look)
     expect(log).toEqual(['record', 'observe'])
   })
   test('of a later incarnation begins with the stored state, and does not save it again', () => {
@@ -155,7 +155,7 @@ describe('a step', () => {
     const { host } = bench({
       send: to => {
         order.push(`send ${to}`)
-        if (to === 2) made.host?.hear(look)
+        if (to === 2) made.host?.sendSignal(look)
       },
       observe: step => void order.push(step.parts[0]?.input.kind ?? ''),
     })
@@ -184,7 +184,7 @@ describe('a timer', () => {
     const { host, fire } = bench()
     host.start()
     host.deliver(2, up)
-    host.hear(look)
+    host.sendSignal(look)
     fire[0]?.()
     expect(counts(host)).toBe(1)
   })
@@ -235,7 +235,7 @@ describe('a node halts', () => {
     const { host, lines } = bench()
     host.start()
     expect(host.deliver(2, rec({ kind: 'Vote' }) as Named)).toBe(false)
-    expect(host.hear(rec({ kind: 'Nothing' }) as Named)).toBe(false)
+    expect(host.sendSignal(rec({ kind: 'Nothing' }) as Named)).toBe(false)
     expect(lines).toHaveLength(2)
   })
   test('and rethrows at a programming error', () => {

@@ -31,7 +31,7 @@ export interface Host {
   /** Processes a message from the network. Returns `false`, and drops the message, if no machine receives its kind. */
   readonly deliver: (from: NodeId, message: Named) => boolean
   /** Processes an external signal, such as an operator's command. Returns `false` if no machine handles its kind. */
-  readonly hear: (signal: Named) => boolean
+  readonly sendSignal: (signal: Named) => boolean
   /** Milliseconds until a timer of the machine at this index fires, if it is armed. For reports. */
   readonly left: (machine: number, timer: Named) => number | undefined
   /** Fires a timer early. Returns `false` if it is not armed. */
@@ -240,7 +240,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
       enqueue({ input })
       return true
     },
-    hear: signal => {
+    sendSignal: signal => {
       const input = { kind: 'signal', signal } as const
       if (takers(node.stack, input).length === 0) return false
       enqueue({ input })

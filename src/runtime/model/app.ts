@@ -41,7 +41,7 @@ export interface AppNode<Of extends Model = Model> {
 
 /** The environment of one incarnation of an application, real or simulated. */
 interface AppPorts {
-  readonly hear: (signal: Named) => void
+  readonly sendSignal: (signal: Named) => void
   readonly state: () => NodeState
   readonly now: () => number
   /** Calls with a delay of 0 run in order, and promises settle between any two callbacks. */
@@ -97,7 +97,7 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
     signal: signal => {
       const shape = shapeOf(inputShapes, signal)
       if (ended) throw new Error(`node ${self} has stopped; only \`node.after\` and \`node.sleep\` follow its clock`)
-      ports.hear(fromPlain(shape, signal, shape.name) as Named)
+      ports.sendSignal(fromPlain(shape, signal, shape.name) as Named)
     },
     on: (kind, listener) => {
       const one = { kind: shapeOf(outputShapes, { kind }).name, listener }

@@ -145,7 +145,7 @@ export class Incarnation {
       after: soonOrAfter,
       random: this.#random,
       state: this.host.state,
-      hear: signal => this.#signalFromApp(signal),
+      sendSignal: signal => this.#signalFromApp(signal),
       handOver: acts => this.#queue.handOver(acts),
       failed: thrown => this.#fail(thrown),
     })
@@ -168,7 +168,7 @@ export class Incarnation {
 
   /** Queues a signal that does not come from the application. */
   notify(signal: Named): void {
-    this.#queue.input(() => this.host.hear(signal))
+    this.#queue.input(() => this.host.sendSignal(signal))
   }
 
   #createHost(node: Node, { kept, save }: Store, ports: Pick<Ports, 'record' | 'observe'>): Host {
@@ -194,7 +194,7 @@ export class Incarnation {
 
   /** Throws if the node has halted, so that the application does not assume that the signal's result is on disk. */
   #signalFromApp(signal: Named): void {
-    this.host.hear(signal)
+    this.host.sendSignal(signal)
     const halted = this.host.halted()
     if (halted) throw halted
   }
@@ -202,13 +202,13 @@ export class Incarnation {
   #observe(step: NodeStep): void {
     const { views, gone } = this.#model.closed.world
     this.#app.observe(step)
-    if (views) for (const signal of signalsToRing(views, step)) setImmediate(() => this.ring?.hear(signal))
+    if (views) for (const signal of signalsToRing(views, step)) setImmediate(() => this.ring?.sendSignal(signal))
     if (gone && emits(step, gone.name)) this.#leave()
   }
 
   #stop(): Promise<void> {
     const leaving = this.#model.closed.world.running?.leaving
-    if (leaving) this.host.hear(signalOf(leaving, []))
+    if (leaving) this.host.sendSignal(signalOf(leaving, []))
     this.#leave()
     return this.#ended
   }
@@ -217,7 +217,7 @@ export class Incarnation {
   #leave(): void {
     this.host.stop(true)
     setImmediate(() => {
-      this.ring?.hear(rec({ kind: 'Leave' }))
+      this.ring?.sendSignal(rec({ kind: 'Leave' }))
       this.#end()
     })
   }

@@ -9,10 +9,10 @@ import { programLine } from '../../formats/program-line.ts'
 import { tellsEvent } from '../../logs/timeline/read.ts'
 import { muster } from '../../logs/timeline/wordings/muster.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { fencing } from '../resources/fencing.ts'
 import type { ResourceContext } from '../resources/context.ts'
-import { cib, clusterIn, job, meta, trial } from '../resources/testing/cib.ts'
+import { fencing } from '../resources/fencing.ts'
 import { resultText } from '../resources/log-texts.ts'
+import { cib, clusterIn, job, meta, trial } from '../resources/testing/cib.ts'
 import { decisionLog, memberLog } from './logs.ts'
 
 const device = '<primitive id="power" class="stonith" type="fence_test"/>'
@@ -20,8 +20,8 @@ const cluster = clusterIn(cib(device + trial('web', meta({ 'migration-threshold'
 
 function linesOf(listener: (log: (event: string, text: string) => void) => Listener, ...signals: object[]): string[] {
   const lines: string[] = []
-  const { hears } = listener((_, text) => void lines.push(text))
-  for (const signal of signals as Named[]) hears(signal.kind)?.(signal)
+  const { handlerFor } = listener((_, text) => void lines.push(text))
+  for (const signal of signals as Named[]) handlerFor(signal.kind)?.(signal)
   return lines
 }
 

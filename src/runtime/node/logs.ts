@@ -18,7 +18,7 @@ export function decisionLog(log: Log): Listener {
       log('decision', `cannot describe the transition: ${(error as Error).message}`)
     }
   }
-  return { hears: kind => (kind === 'Planned' ? signal => planned(signal as Planned) : undefined) }
+  return { handlerFor: kind => (kind === 'Planned' ? signal => planned(signal as Planned) : undefined) }
 }
 
 /** Logs the nodes that join and leave, by the same names as the messages on resources and fencing. */
@@ -31,7 +31,7 @@ export function memberLog(nameOf: (id: NodeId) => string, log: Log): Listener {
     before = members
   }
   return {
-    hears: kind =>
+    handlerFor: kind =>
       kind === 'Regular'
         ? signal => formed([...(signal as unknown as { members: Iterable<NodeId> }).members])
         : undefined,

@@ -52,12 +52,12 @@ export function createPeers(first: Omit<Nodes, 'listing'>, transport: Transport,
     names = new Map([...names, ...nodes.names])
     members = nodes.members
     listed = listing.ids
-    const followed = host.hear(rec({ kind: 'Relisted', listing, succeeded: true }))
+    const followed = host.sendSignal(rec({ kind: 'Relisted', listing, succeeded: true }))
     if (!followed && !same(before, listed)) change(listed)
   }
 
   return {
-    hears: kind => (kind === 'PeersAre' ? signal => change((signal as PeersAre).peers) : undefined),
+    handlerFor: kind => (kind === 'PeersAre' ? signal => change((signal as PeersAre).peers) : undefined),
     relist,
     addresses: () => addresses,
     names: () => names,

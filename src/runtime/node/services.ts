@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
-import { metricsText } from '../control/metrics.ts'
 import { createEventLogger, type Status } from '../control/event-log.ts'
+import { metricsText } from '../control/metrics.ts'
 import { type Configuration, type Reloader, reloader } from '../control/reload.ts'
 import { createTally } from '../control/tally.ts'
 import { cfgService } from '../daemon/cfg.ts'
@@ -51,7 +51,14 @@ export function ringNode(parts: NodeParts, { watchdog, configuration }: Watchdog
   const votes = (shown: ShownRing = 'decided') => quorumStatus(node, host.state(), shown, peers.nameOf)
   const fixedVotes = watchdog && '--watchdog requires equal votes'
   const { clock } = daemon.system
-  const quorum = createQuorum({ node, clock, hear: host.hear, tell: daemon.tell, status: votes, fixedVotes })
+  const quorum = createQuorum({
+    node,
+    clock,
+    sendSignal: host.sendSignal,
+    sendLine: daemon.sendLine,
+    status: votes,
+    fixedVotes,
+  })
   const reloads =
     configuration &&
     reloader({
@@ -93,9 +100,14 @@ export const configuration: NodeService = ({ node, daemon, parent, reloads }) =>
   return [{ reload, requests }]
 }
 
-export const cfg: NodeService<ResourceOptions> = ({ daemon, host: { hear }, transport }, { members }) => [
-  cfgService({ daemon, hear, activateKey: () => transport.knet?.activateKey(), runsResources: members !== undefined }),
-  shutdownRequests(hear, daemon.tell),
+export const cfg: NodeService<ResourceOptions> = ({ daemon, host: { sendSignal }, transport }, { members }) => [
+  cfgService({
+    daemon,
+    sendSignal,
+    activateKey: () => transport.knet?.activateKey(),
+    runsResources: members !== undefined,
+  }),
+  shutdownRequests(sendSignal, daemon.sendLine),
 ]
 
 export interface WatchdogOptions {
@@ -111,12 +123,15 @@ export const leave: NodeService = ({ daemon, host }) => [leaveService(host, daem
 export const satellites: NodeService = ({ daemon, host, peers, parent, reloads }) => {
   if (!parent) return []
   const nameOf = (id: NodeId) => peers.names().get(id) ?? parent.listing().file.satellites.get(id)?.name
-  return [parent.service(() => reloads?.source().conf.nodes ?? []), steeringService(host.hear, daemon.log, nameOf)]
+  return [
+    parent.service(() => reloads?.source().conf.nodes ?? []),
+    steeringService(host.sendSignal, daemon.log, nameOf),
+  ]
 }
 
-export const groups: NodeService = ({ node, daemon: { tell, deliver }, host: { hear } }) => [
-  groupService(createGroups({ hear, tell, deliver })),
-  viewService(createViews({ node, hear, tell })),
+export const groups: NodeService = ({ node, daemon: { sendLine, deliver }, host: { sendSignal } }) => [
+  groupService(createGroups({ sendSignal, sendLine, deliver })),
+  viewService(createViews({ node, sendSignal, sendLine })),
 ]
 
 export const quorum: NodeService = ring => [quorumService(ring.quorum)]
@@ -135,8 +150,8 @@ export const metrics: NodeService = ({ node, daemon, transport, peers, votes }) 
 }
 
 export const ringStatus: NodeService = ({ node, daemon, host }) => {
-  const { hears, status } = createEventLogger(node, ({ event, text }) => daemon.log(event, text))
-  return [{ hears, status: () => status(host.state()) }]
+  const { handlerFor, status } = createEventLogger(node, ({ event, text }) => daemon.log(event, text))
+  return [{ handlerFor, status: () => status(host.state()) }]
 }
 
 export interface ResourceOptions extends ResourceServiceOptions {

@@ -13,8 +13,8 @@ import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import type { Request } from '../protocol/request.ts'
 import { nameIn } from './cluster.ts'
-import { machineState } from './machines.ts'
 import type { ResourceContext } from './context.ts'
+import { machineState } from './machines.ts'
 
 /** `value` is the latest value. `written` is the one that the scheduler sees: it lags by `dampen` ms, and is null if `private`. */
 export type TransientAttribute = {
@@ -52,7 +52,7 @@ const reserved = /^(?:#(?!health)|shutdown$|fail-count-|last-failure-)/
 /** Turns requests of the control socket into those of `spec/cluster/attributes.mu`. */
 export function attributeRequests(
   { node, state }: { readonly node: Node; readonly state: () => NodeState },
-  { cluster, hear, system }: ResourceContext,
+  { cluster, sendSignal, system }: ResourceContext,
 ): Listener & { readonly requests: Handlers } {
   const waiting = new Map<number, (result: UpdateResult) => void>()
   let count = 0
@@ -76,18 +76,18 @@ export function attributeRequests(
     const answer = new Promise<UpdateResult>(resolve => waiting.set(id, resolve))
     const assignment = assignmentOf(target, request)
     const update = rec({ node: target, name, assignment, private: request.private === true, dampen })
-    hear(rec({ kind: 'UpdateAttribute', id, update }))
+    sendSignal(rec({ kind: 'UpdateAttribute', id, update }))
     const result = await awaitWithTimeout(system.clock, timeoutMs, answer)
     waiting.delete(id)
     if (result === 'TooMany') return { error: `a node can have at most ${mostAttributes} transient attributes` }
     // Pacemaker also accepts attributes for an offline node, and erases them when the node joins.
     if (result) return { done: true, ...(result === 'NotMember' && { dropped: true }) }
-    hear(rec({ kind: 'WithdrawUpdate', id }))
+    sendSignal(rec({ kind: 'WithdrawUpdate', id }))
     return { error: 'the membership is changing; the attribute may not have been set' }
   }
 
   return {
-    hears: kind =>
+    handlerFor: kind =>
       kind === 'AttributeUpdated'
         ? signal => waiting.get((signal as AttributeUpdated).id)?.((signal as AttributeUpdated).result)
         : undefined,

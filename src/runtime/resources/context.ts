@@ -12,7 +12,7 @@ export interface ResourceContext {
   readonly here: () => number
   readonly system: System & AgentSystem
   readonly executor: Executor
-  readonly hear: (signal: Named) => void
+  readonly sendSignal: (signal: Named) => void
   readonly log: (event: string, text: string) => void
 }
 

@@ -33,19 +33,20 @@ function stage(initial: Cluster, kept?: NodeState) {
   let { state } = nodeStep(node, initialState(node, kept), { kind: 'start' })
   let seq = 0
   const now = () => state[0] as unknown as ControllerState
-  function hear(kind: string, fields: Fields): void {
+  function sendSignal(kind: string, fields: Fields): void {
     const step = nodeStep(node, state, { kind: 'signal', signal: rec({ kind, ...fields }) }, {})
     state = step.state
     const signals = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
     emitted.push(...signals)
-    for (const one of signals) if (one.kind === 'Announce') hear('Announced', { word: (one as Announce).word, from: 1 })
+    for (const one of signals)
+      if (one.kind === 'Announce') sendSignal('Announced', { word: (one as Announce).word, from: 1 })
   }
-  const other = (kind: string, fields: Fields) => hear('Announced', { word: rec({ kind, ...fields }), from: 2 })
+  const other = (kind: string, fields: Fields) => sendSignal('Announced', { word: rec({ kind, ...fields }), from: 2 })
   function form(...ids: number[]): void {
     const ring = rec({ rep: 1, seq: ++seq })
-    hear('Regular', { ring, members: setOf(ids) })
-    hear('QuorumChanged', { quorate: true })
-    hear('SyncDone', { ring })
+    sendSignal('Regular', { ring, members: setOf(ids) })
+    sendSignal('QuorumChanged', { quorate: true })
+    sendSignal('SyncDone', { ring })
     if (!ids.includes(2)) return
     other('Offers', { ring, revision: rec({ ring: rec({ rep: 2, seq: 0 }), epoch: 0 }), served: false })
     const blank = {
@@ -65,13 +66,13 @@ function stage(initial: Cluster, kept?: NodeState) {
     const deed = now().steps.values.find(one => one.begun && one.deed.kind === 'Runs')?.deed
     if (deed?.kind !== 'Runs') return
     const result = { job: deed.job, ending: rec({ status: 0, code: deed.job.expected, at: 0, reason: '' }) }
-    if (deed.host === now().replica.cluster.hosts.get(1)) hear('Ended', result)
+    if (deed.host === now().replica.cluster.hosts.get(1)) sendSignal('Ended', result)
     else other('Ran', result)
     work()
   }
   form(1, 2)
   const all = (kind: string) => emitted.filter(one => one.kind === kind)
-  return { hear, other, form, work, all, now, status: () => resourcesStatus(node, state) }
+  return { sendSignal, other, form, work, all, now, status: () => resourcesStatus(node, state) }
 }
 
 const device = (inside = '') => `<primitive id="power" class="stonith" type="fence_test">${inside}</primitive>`
@@ -91,15 +92,15 @@ test('of two nodes, the one with the higher-priority resources fences first', ()
 })
 
 test('a node unfences itself before it runs anything, once, and stays online', () => {
-  const { work, hear, other, form, all, status } = stage(
+  const { work, sendSignal, other, form, all, status } = stage(
     clusterIn(cib(device(meta({ provides: 'unfencing' })) + trial('web'))),
   )
   work()
-  hear('FencingOver', { node: 1, action: 'on', done: false })
+  sendSignal('FencingOver', { node: 1, action: 'on', done: false })
   other('Unfenced', { node: 2, done: true })
   work()
   expect(all('Run').filter(one => (one as Run).job.name === 'web')).toEqual([])
-  hear('FencingOver', { node: 1, action: 'on', done: true })
+  sendSignal('FencingOver', { node: 1, action: 'on', done: true })
   work()
   expect(status()).toMatchObject({ settled: true, nodes: [{ is: 'online' }, { is: 'online' }] })
   form(1, 2)
@@ -109,23 +110,23 @@ test('a node unfences itself before it runs anything, once, and stays online', (
 
 test('a new CIB adds a member without fencing it, while actions are pending', () => {
   const alpha = { id: 1, name: 'alpha' }
-  const { hear, work, all, status } = stage(among([alpha]))
+  const { sendSignal, work, all, status } = stage(among([alpha]))
   // Its name moves the other node to the second index.
   const cluster = among([alpha, { id: 2, name: 'aleph' }])
-  hear('Ask', { id: 1, order: rec({ kind: 'Configure', cluster, changed: setOf([]) }) })
+  sendSignal('Ask', { id: 1, order: rec({ kind: 'Configure', cluster, changed: setOf([]) }) })
   work()
   expect(all('FencingWanted')).toEqual([])
   expect(status()).toMatchObject({ settled: true, resources: [{ on: ['aleph'] }, { on: ['alpha'] }] })
 })
 
 test('a node that is not in the CIB may leave at once', () => {
-  const { hear, all } = stage(among(members.slice(1)))
-  hear('Ask', { id: 1, order: rec({ kind: 'Retire' }) })
+  const { sendSignal, all } = stage(among(members.slice(1)))
+  sendSignal('Ask', { id: 1, order: rec({ kind: 'Retire' }) })
   expect(all('Released').length).toBe(1)
 })
 
 test('with a dynamic nodelist a new CIB keeps a delisted node until it is fenced, and adds no unseen one', () => {
-  const { work, form, hear, now } = stage(among(members))
+  const { work, form, sendSignal, now } = stage(among(members))
   const listed = [
     { id: 1, name: 'alpha', unseen: true },
     { id: 3, name: 'gamma', unseen: true },
@@ -133,7 +134,7 @@ test('with a dynamic nodelist a new CIB keeps a delisted node until it is fenced
   work()
   form(1)
   expect(among(membersFor(listed, now())).hosts.keys).toEqual([1, 2])
-  hear('FencingOver', { node: 2, action: 'reboot', done: true, succeeded: setOf([]) })
+  sendSignal('FencingOver', { node: 2, action: 'reboot', done: true, succeeded: setOf([]) })
   expect(among(membersFor(listed, now())).hosts.keys).toEqual([1])
 })
 
@@ -142,9 +143,9 @@ test('the CIB that an earlier release stored is opened and run', () => {
   onTestFinished(() => rmSync(folder, { recursive: true }))
   copyFileSync(path.join(import.meta.dirname, '../../../traces/2026-12-23/kept_1'), path.join(folder, 'kept_1'))
   const { state } = openStore(folder, stack, 1, { adapt: withCurrentCib }).kept
-  const { other, hear, work, status } = stage(among(members), state)
+  const { other, sendSignal, work, status } = stage(among(members), state)
   other('Enough', {})
-  hear('FencingOver', { node: 3, action: 'reboot', done: true, succeeded: setOf([]) })
+  sendSignal('FencingOver', { node: 3, action: 'reboot', done: true, succeeded: setOf([]) })
   work()
   expect(status()?.resources.map(({ name, on }) => `${name} ${on.length}`)).toEqual([
     'power 1',

@@ -56,7 +56,7 @@ export function currentCib(folder: string, { cluster, system, log }: ResourceCon
   }
 
   return {
-    hears: kind => {
+    handlerFor: kind => {
       if (kind === 'Announced') return signal => (signal as Announced).word.kind === 'Ticks' && flush()
       if (kind === 'Released') return flush
       return changes.includes(kind) ? changed : undefined

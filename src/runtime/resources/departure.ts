@@ -11,7 +11,11 @@ import type { ResourceContext } from './context.ts'
  * Records the resources that a clean shutdown leaves active, for the ticket member on this machine. Without the record, that member
  * assumes that resources are active, so a failed write is safe. The previous record is renamed before any resource can start.
  */
-export function departureRecorder(folder: string, controller: () => ControllerState, context: ResourceContext): Listener {
+export function departureRecorder(
+  folder: string,
+  controller: () => ControllerState,
+  context: ResourceContext,
+): Listener {
   const { system, here, log } = context
   const file = path.join(folder, departureFile)
   if (system.files.size(file) !== undefined) {
@@ -35,5 +39,5 @@ export function departureRecorder(folder: string, controller: () => ControllerSt
     }
   }
 
-  return { hears: kind => (kind === 'Departing' ? record : undefined) }
+  return { handlerFor: kind => (kind === 'Departing' ? record : undefined) }
 }

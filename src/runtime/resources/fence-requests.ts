@@ -6,10 +6,10 @@ import type { Service } from '../daemon/service.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import { printable } from './agents/results.ts'
 import { nameIn } from './cluster.ts'
+import type { ResourceContext } from './context.ts'
 import { fenceHistoryOf } from './fence-history.ts'
 import { machineState } from './machines.ts'
 import type { Requests, RequestsOptions } from './requests.ts'
-import type { ResourceContext } from './context.ts'
 
 const timeoutMs = 300_000
 const lateMs = 15_000
@@ -33,9 +33,9 @@ function answerTo(name: string, outcome: FenceOutcome | undefined): Json {
 /** Handles an operator's requests for fencing and for the fencing history, with `spec/cluster/fence-history.mu`. */
 export function fenceRequests(
   { node, state }: RequestsOptions,
-  { cluster, hear, system: { clock } }: ResourceContext,
+  { cluster, sendSignal, system: { clock } }: ResourceContext,
   order: Requests['order'],
-): Required<Pick<Service, 'hears' | 'requests'>> {
+): Required<Pick<Service, 'handlerFor' | 'requests'>> {
   const waiting = new Map<NodeId, (outcome: FenceOutcome) => void>()
 
   async function fence(name: string, action: string): Promise<Json> {
@@ -78,11 +78,11 @@ export function fenceRequests(
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     DateEvent: signal =>
-      hear(rec({ kind: 'EventDated', event: rec({ ...(signal as DateEvent).event, at: clock.wall() }) })),
+      sendSignal(rec({ kind: 'EventDated', event: rec({ ...(signal as DateEvent).event, at: clock.wall() }) })),
     FenceAnswer: signal => waiting.get((signal as FenceAnswer).node)?.((signal as FenceAnswer).outcome),
   }
   return {
-    hears: kind => signalHandlers[kind],
+    handlerFor: kind => signalHandlers[kind],
     requests: {
       fence: ({ node, action = 'reboot' }) => fence(node, action),
       'fence-history': () => ({ events: fenceHistoryOf(node, state()) }),

@@ -17,16 +17,16 @@ import { namesIn } from './agents/fence-traits.ts'
 import { type Fencing, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { entryIn, nameIn } from './cluster.ts'
-import { parametersOf } from './operations.ts'
 import type { ResourceContext } from './context.ts'
-import { type ActionsOf, topologyOf } from './topology.ts'
 import { fencingCause } from './log-texts.ts'
+import { parametersOf } from './operations.ts'
+import { type ActionsOf, topologyOf } from './topology.ts'
 
 const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
 const actions: readonly Fencing['action'][] = ['off', 'on', 'list', 'status']
 
 /** Calls the devices that the machine `Fencer` names, and logs the results. */
-export function fencing({ cluster, here, executor, hear, log }: ResourceContext): Listener {
+export function fencing({ cluster, here, executor, sendSignal, log }: ResourceContext): Listener {
   const actionsOf = readingMetadata(executor)
   const nameOf = (node: NodeId): string => nameIn(cluster(), node)
   let selfFencing: SelfFencing['nodes'] | undefined
@@ -44,7 +44,7 @@ export function fencing({ cluster, here, executor, hear, log }: ResourceContext)
     }
     if (levelsOf(topology, 'off').size === 0 && !selfFencing?.has(node))
       log('fencing', `no fence device or level is configured for ${nameOf(node)}`)
-    hear(rec({ kind: 'Surveyed', node, topology }))
+    sendSignal(rec({ kind: 'Surveyed', node, topology }))
   }
 
   async function shoot({ device, node: id, name, action, timeout }: Shoot): Promise<void> {
@@ -62,7 +62,7 @@ export function fencing({ cluster, here, executor, hear, log }: ResourceContext)
     const done = status === 0 && code === 0
     const failure = query ? 'is not eligible to fence' : action === 'on' ? 'could not unfence' : 'could not fence'
     if (!done) log('fencing', `${device} ${failure} ${name}${reason ? `: ${reason}` : ''}`)
-    hear(rec({ kind: 'Shot', device, node: id, done }))
+    sendSignal(rec({ kind: 'Shot', device, node: id, done }))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
@@ -109,7 +109,7 @@ export function fencing({ cluster, here, executor, hear, log }: ResourceContext)
       log('fencing', `the operator on ${nameOf(from)} requests fencing (${order.action}) of ${nameOf(order.node)}`)
     },
   }
-  return { hears: kind => signalHandlers[kind] }
+  return { handlerFor: kind => signalHandlers[kind] }
 }
 
 const metadataTimeout = 10_000

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Inherited } from '../../../gen/cluster.ts'
 import type { Operation } from './agents/operation.ts'
-import { inheritance } from './inherited.ts'
 import type { ResourceContext } from './context.ts'
+import { inheritance } from './inherited.ts'
 import { cib, clusterIn, job, meta, trial } from './testing/cib.ts'
 
 const withAddress = (ip: string) => clusterIn(cib(trial('web', meta({ ip }, 'instance_attributes'))))
@@ -24,7 +24,7 @@ function daemon(disk: { text?: string }, cluster = first) {
     cluster: () => cluster,
     here: () => 0,
     log: () => {},
-    hear: (signal: Inherited) => inputs.push(signal),
+    sendSignal: (signal: Inherited) => inputs.push(signal),
     system: { files, clock: { after: () => () => {} } },
   } as unknown as ResourceContext)
   made.announce()

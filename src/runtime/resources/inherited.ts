@@ -3,10 +3,10 @@ import { type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import { replaceFile } from '../host/files.ts'
-import { codes, type ActionResult, foundActive, type Operation, statuses } from './agents/operation.ts'
+import { type ActionResult, codes, foundActive, type Operation, statuses } from './agents/operation.ts'
 import { setsParameters } from './calls.ts'
-import { instanceOf, parametersOf } from './operations.ts'
 import type { ResourceContext } from './context.ts'
+import { instanceOf, parametersOf } from './operations.ts'
 
 /**
  * Resources outlive a daemon that is killed, or stopped in maintenance mode. If the CIB drops or changes one meanwhile, only the
@@ -43,7 +43,7 @@ export function inheritance(folder: string, context: ResourceContext): Inheritan
 /** `configuredNow` is a text that changes with the parameters of the resource. */
 export function inheritanceOf(
   folder: string,
-  { hear, log, system }: Pick<ResourceContext, 'hear' | 'log' | 'system'>,
+  { sendSignal, log, system }: Pick<ResourceContext, 'sendSignal' | 'log' | 'system'>,
   configuredNow: (job: Job) => string,
 ): Inheritance {
   const file = path.join(folder, 'active-resources.json')
@@ -108,7 +108,7 @@ export function inheritanceOf(
     close: save,
     announce: () => {
       const probes = [...entries.values()].map(one => [one.probe, one.configured !== configuredNow(one.probe)] as const)
-      if (probes.length > 0) hear(rec({ kind: 'Inherited', probes: mapOf(probes) }))
+      if (probes.length > 0) sendSignal(rec({ kind: 'Inherited', probes: mapOf(probes) }))
     },
     probeOf: job => {
       const { class: standard, provider, type, task, interval, timeout } = job

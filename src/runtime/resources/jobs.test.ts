@@ -22,17 +22,17 @@ function stage(output = '') {
       return new Promise(resolve => operation.interval === 0 && resolve({ status: 0, code: 0, output }))
     },
   } as Executor
-  const { hears } = jobs({
+  const { handlerFor } = jobs({
     // No time passes, or slow monitors would give up their slots.
     system: { ...realSystem, ...realAgents, clock: { ...realSystem.clock, after: () => () => undefined } },
     cluster: () => cluster,
     here: () => 0,
     executor,
-    hear: one => inputs.push(one),
+    sendSignal: one => inputs.push(one),
     log: () => undefined,
   })
   const run = (what: Job, notice: Value = null) => {
-    hears('Run')?.(rec({ kind: 'Run', job: what, notice }))
+    handlerFor('Run')?.(rec({ kind: 'Run', job: what, notice }))
     return rest()
   }
   return { asked, inputs, run }

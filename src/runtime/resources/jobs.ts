@@ -2,15 +2,15 @@ import { failed, type Instance } from '../../../gen/cluster/outcomes.ts'
 import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
-import { type Listener, combineListeners } from '../groups/listeners.ts'
+import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { foundActive, type Operation, undegraded } from './agents/operation.ts'
 import { type AgentCalls, createCalls } from './calls.ts'
+import { type ResourceContext, seconds } from './context.ts'
 import type { Inheritance } from './inherited.ts'
+import { degradedText, resultText } from './log-texts.ts'
 import { agentMetadata } from './metadata.ts'
 import { instanceOf } from './operations.ts'
-import { type ResourceContext, seconds } from './context.ts'
 import { createThrottle, isUrgent } from './throttle.ts'
-import { degradedText, resultText } from './log-texts.ts'
 
 interface Jobs extends Listener {
   /** Drops the jobs that have not begun. */
@@ -22,7 +22,7 @@ const maxReasonLength = 256
 
 /** Runs the jobs of a ring node, and reports their results to the controller. */
 export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
-  const { cluster, here, hear } = context
+  const { cluster, here, sendSignal } = context
   const calls = createCalls(cluster, here)
   const { metadataOf, ...runner } = jobRunner(context, calls, inherited, 'settles')
 
@@ -35,7 +35,9 @@ export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
 
   async function compare({ place, instances }: CompareParameters): Promise<void> {
     const answers = await Promise.all([...instances].map(canReload))
-    hear(rec({ kind: 'ParametersCompared', place, reloadable: setOf([...instances].filter((_, i) => answers[i])) }))
+    sendSignal(
+      rec({ kind: 'ParametersCompared', place, reloadable: setOf([...instances].filter((_, i) => answers[i])) }),
+    )
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
@@ -47,12 +49,12 @@ export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
     },
     CompareParameters: signal => void compare(signal as CompareParameters),
   }
-  return { ...combineListeners([{ hears: kind => signalHandlers[kind] }, runner]), close: runner.close }
+  return { ...combineListeners([{ handlerFor: kind => signalHandlers[kind] }, runner]), close: runner.close }
 }
 
 /** Runs the jobs of the machine `Executor`. With `never settles`, an agent that expects settling stops gets no notice of a local start. */
 export function jobRunner(
-  { executor, hear, log, system }: Omit<ResourceContext, 'cluster' | 'here'>,
+  { executor, sendSignal, log, system }: Omit<ResourceContext, 'cluster' | 'here'>,
   calls: AgentCalls,
   inherited: Inheritance | undefined,
   stops: 'settles' | 'never settles',
@@ -85,10 +87,10 @@ export function jobRunner(
       if (!degraded.delete(monitor)) degraded.add(monitor)
       log('resource', degradedText(job, ended))
     }
-    if (settling) hear(rec({ kind: 'Settles', job }))
+    if (settling) sendSignal(rec({ kind: 'Settles', job }))
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
     const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, maxReasonLength) : ''
-    hear(rec({ kind: 'Ended', job, ending: rec({ ...ending, reason }) }))
+    sendSignal(rec({ kind: 'Ended', job, ending: rec({ ...ending, reason }) }))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
@@ -99,7 +101,7 @@ export function jobRunner(
     },
     Run: signal => void run(signal as Run),
   }
-  return { hears: kind => signalHandlers[kind], close: throttle.close, metadataOf }
+  return { handlerFor: kind => signalHandlers[kind], close: throttle.close, metadataOf }
 }
 
 function withoutNotice(stop: Operation): Operation {

@@ -55,5 +55,5 @@ export function nodelistLog(log: (text: string) => void): Listener {
     },
     Deferred: signal => log(obstacleText((signal as Deferred).node, (signal as Deferred).obstacle)),
   }
-  return { hears: kind => signalHandlers[kind] }
+  return { handlerFor: kind => signalHandlers[kind] }
 }

@@ -18,10 +18,10 @@ import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { keepingStandby, nodeIn, withStandby } from './cib/pairs.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
+import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
 import { type ResourceStatus, resourcesStatus } from './status.ts'
-import type { ResourceContext } from './context.ts'
 import { versionNotes } from './versions.ts'
 
 export interface Requests extends Listener {
@@ -48,7 +48,7 @@ const unconfirmed = 'the request was not confirmed by all members, and may still
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
 export function createRequests({ node, state, members }: RequestsOptions, context: ResourceContext): Requests {
-  const { cluster, hear, system } = context
+  const { cluster, sendSignal, system } = context
   const waiting = new Map<number, (done: boolean | 'stale') => void>()
   /** For each ticket, the last completed request and the ring on which it completed. */
   const ticketsDone = new Map<string, TicketSituation>()
@@ -63,12 +63,12 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
     const id = ++count
     const { quorate: wasQuorate, ring } = controller()
     const answer = new Promise<boolean | 'stale'>(resolve => waiting.set(id, resolve))
-    hear(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
+    sendSignal(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
     const done = await awaitWithTimeout(system.clock, timeoutMs, answer)
     waiting.delete(id)
     if (done === 'stale') return { error: 'the CIB has changed meanwhile', stale: true }
     if (done) return { done }
-    if (done === undefined) hear(rec({ kind: 'Withdraw', id }))
+    if (done === undefined) sendSignal(rec({ kind: 'Withdraw', id }))
     const slow = done === undefined && controller().phase === 'Acting' && controller().ring.seq === ring.seq
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
     if (controller().quorate) return { error: `${why}; ${unconfirmed}` }
@@ -164,8 +164,8 @@ export function createRequests({ node, state, members }: RequestsOptions, contex
     ask,
     order,
     editor,
-    retire: () => hear(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
-    hears: kind => {
+    retire: () => sendSignal(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
+    handlerFor: kind => {
       if (kind === 'Stale') return signal => waiting.get((signal as Stale).id)?.('stale')
       return kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined
     },

@@ -12,7 +12,10 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
   const inputs: Named[] = []
   const logged: string[] = []
   const asked: (Operation | Fencing)[] = []
-  const answers: { run: ActionResult; fence: ActionResult } = { run: { status: 0, code: 0 }, fence: { status: 0, code: 0 } }
+  const answers: { run: ActionResult; fence: ActionResult } = {
+    run: { status: 0, code: 0 },
+    fence: { status: 0, code: 0 },
+  }
   let cluster: Cluster = clusterIn(text)
   const node = { self: 1, stack: { name: 'S', machines: [{ name: 'Controller' }] } } as unknown as Node
   const controller = {
@@ -32,7 +35,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState,
     folder: 'unused',
     stop: () => logged.push('stopped'),
-    hear: signal => inputs.push(signal),
+    sendSignal: signal => inputs.push(signal),
     executor: {
       run: async operation => {
         asked.push(operation)
@@ -47,7 +50,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     log: (_, text) => logged.push(text),
   })
   const emit = (kind: string, fields: Readonly<Record<string, Value>>) =>
-    resources.hears(kind)?.(rec({ kind, ...fields }) as unknown as Named)
+    resources.handlerFor(kind)?.(rec({ kind, ...fields }) as unknown as Named)
   const replace = (other: string) => {
     cluster = clusterIn(other)
   }

@@ -5,11 +5,11 @@ import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
-import { type Listener, combineListeners } from '../groups/listeners.ts'
+import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
 import type { ResourceRequest } from '../protocol/request.ts'
-import { printable } from './agents/results.ts'
 import type { AgentSystem } from './agents/program.ts'
+import { printable } from './agents/results.ts'
 import type { Executor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
@@ -18,6 +18,7 @@ import { attributeRequests } from './attributes.ts'
 import type { Editor } from './cib/editor.ts'
 import { cibHandlers } from './cib/handlers.ts'
 import { configurationOf } from './configuration.ts'
+import { type ResourceContext, seconds } from './context.ts'
 import { currentCib } from './current-cib.ts'
 import { departureRecorder } from './departure.ts'
 import { fenceRequests } from './fence-requests.ts'
@@ -31,7 +32,6 @@ import { dispatching } from './remote/dispatch.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { siteRequests } from './site-requests.ts'
-import { type ResourceContext, seconds } from './context.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -43,7 +43,7 @@ import { versionLog } from './versions.ts'
  * - `requests`, `status` and `metrics` answer clients; `remote/` serves satellites; `watchdog/` drives the watchdog device.
  */
 export interface Resources extends Service {
-  readonly hears: Listener['hears']
+  readonly handlerFor: Listener['handlerFor']
   readonly ask: (request: ResourceRequest) => Json | Promise<Json>
   readonly close: () => Promise<void>
 }
@@ -60,7 +60,7 @@ interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
   /** Ends the daemon. */
   readonly stop: () => void
-  readonly hear: (signal: Named) => void
+  readonly sendSignal: (signal: Named) => void
   readonly system?: System & AgentSystem
   readonly executor: Executor
   readonly withTools?: WithTools
@@ -79,20 +79,20 @@ const verbs: readonly ResourceRequest['do'][] = [
 ]
 
 export function createResources(options: ResourcesOptions): Resources {
-  const { node, state, hear, executor, log, system = { ...realSystem, ...realAgents } } = options
+  const { node, state, sendSignal, executor, log, system = { ...realSystem, ...realAgents } } = options
   const { clock } = system
   const alerts = createAlertSender(text => log('alert', text), system.spawn, system)
   const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
   const cluster = (): Cluster => controller().replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
-  const context = { cluster, here, executor: guarded(executor, cluster), hear, log, system }
+  const context = { cluster, here, executor: guarded(executor, cluster), sendSignal, log, system }
   const inherited = inheritance(options.folder, context)
   const running = jobs(context, inherited)
   const requests = createRequests(options, context)
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
   const attributes = attributeRequests(options, context)
-  const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
+  const stopTicking = every(clock, tick, () => sendSignal(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
   // Unless it is shutting down already, a node is released because it was fenced.
   let onRelease = (): void => clock.soon(options.stop)
@@ -119,7 +119,7 @@ export function createResources(options: ResourcesOptions): Resources {
 
   return {
     ...combineListeners([
-      { hears: kind => signalHandlers[kind] },
+      { handlerFor: kind => signalHandlers[kind] },
       requests,
       attributes,
       running,

@@ -54,5 +54,5 @@ export function revisionLog(folder: string, { cluster, system, log }: ResourceCo
         for (const one of word.revisions) log('cib', conflictText(nameIn(cluster(), from), one))
     },
   }
-  return { hears: kind => signalHandlers[kind] }
+  return { handlerFor: kind => signalHandlers[kind] }
 }

@@ -21,7 +21,7 @@ export interface ResourceServiceOptions {
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
-  { node, state, hear, sendBefore }: Host,
+  { node, state, sendSignal, sendBefore }: Host,
   { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
@@ -52,5 +52,16 @@ export function resourceService(
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text),
   })
-  return createResources({ node, state, hear, executor, members, log, system, folder, stop: daemon.stop, withTools })
+  return createResources({
+    node,
+    state,
+    sendSignal,
+    executor,
+    members,
+    log,
+    system,
+    folder,
+    stop: daemon.stop,
+    withTools,
+  })
 }

@@ -14,15 +14,15 @@ test('a member of an earlier or a later version is reported once on each ring', 
   const stack = { name: 'Alone', machines: [Versions as unknown as AnyMachine] }
   const { node } = configureNode(stack, 1, {}) as { node: Node }
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
-  function hear(kind: string, fields: Readonly<Record<string, Value>>): unknown[] {
+  function sendSignal(kind: string, fields: Readonly<Record<string, Value>>): unknown[] {
     const step = nodeStep(node, state, { kind: 'signal', signal: rec({ kind, ...fields }) }, {})
     state = step.state
     return step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
   }
   const deliver = (from: number, group: string, pid: number) =>
-    hear('Deliver', { payload: rec({ kind: 'GroupMcast', group, pid, body: '', size: 0 }), from })
+    sendSignal('Deliver', { payload: rec({ kind: 'GroupMcast', group, pid, body: '', size: 0 }), from })
   for (const seq of [1, 2]) {
-    hear('Regular', { ring: rec({ rep: 1, seq }), members: setOf([1, 2, 3]) })
+    sendSignal('Regular', { ring: rec({ rep: 1, seq }), members: setOf([1, 2, 3]) })
     expect([...deliver(1, versionGroup, protocolVersion), ...deliver(1, controllers, 1)]).toEqual([])
     expect(deliver(2, versionGroup, protocolVersion + 1)).toMatchObject([{ node: 2, version: protocolVersion + 1 }])
     expect(deliver(3, 'muster-resources', 1)).toMatchObject([{ kind: 'Incompatible', node: 3, version: null }])

@@ -2,8 +2,8 @@ import { type Incompatible, protocolVersion } from '../../../gen/cluster/version
 import type { Node, NodeState } from '../../core/stack.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { nameIn } from './cluster.ts'
-import { machineState } from './machines.ts'
 import type { ResourceContext } from './context.ts'
+import { machineState } from './machines.ts'
 
 /** One sentence for each member whose controller cannot work with this one. */
 export function versionNotes(node: Node, state: NodeState): string[] {
@@ -17,7 +17,7 @@ export function versionNotes(node: Node, state: NodeState): string[] {
 export function versionLog({ cluster, log }: ResourceContext): Listener {
   const report = ({ node, version }: Incompatible): void =>
     log('version', incompatibility(nameIn(cluster(), node), version))
-  return { hears: kind => (kind === 'Incompatible' ? signal => report(signal as Incompatible) : undefined) }
+  return { handlerFor: kind => (kind === 'Incompatible' ? signal => report(signal as Incompatible) : undefined) }
 }
 
 function incompatibility(name: string, version: number | null): string {

@@ -67,15 +67,15 @@ describe('packing', () => {
       1500,
     )
     const deliveries = (cameAlong: boolean) => {
-      const hear = totempg(2, 1500)
+      const sendSignal = totempg(2, 1500)
       const install = () => {
-        hear(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
-        hear(rec({ kind: 'SyncDone' }))
+        sendSignal(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
+        sendSignal(rec({ kind: 'SyncDone' }))
       }
       if (cameAlong) install()
-      if (cameAlong) hear(rec({ kind: 'Delivered', of: said(head as Value) }))
+      if (cameAlong) sendSignal(rec({ kind: 'Delivered', of: said(head as Value) }))
       install()
-      const signals = rest.flatMap(body => hear(rec({ kind: 'Delivered', of: said(body) })))
+      const signals = rest.flatMap(body => sendSignal(rec({ kind: 'Delivered', of: said(body) })))
       return signals.map(one => (one.kind === 'Straggling' ? one.now : one.payload.size))
     }
     expect(deliveries(true)).toEqual([true, 2000, 10, false, 10])
@@ -129,21 +129,21 @@ describe('packing', () => {
       fc.property(fc.array(one, { maxLength: 30 }), fc.integer({ min: 256, max: 2_000 }), (sizes, netmtu) => {
         const made = packets(sizes, netmtu)
         for (const packet of made) expect(sizeOf(packet)).toBeLessThanOrEqual(netmtu - 45)
-        const hear = totempg(2, netmtu)
-        hear(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
-        hear(rec({ kind: 'SyncDone' }))
-        const heard = made.flatMap(body => hear(rec({ kind: 'Delivered', of: said(body) })))
+        const sendSignal = totempg(2, netmtu)
+        sendSignal(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
+        sendSignal(rec({ kind: 'SyncDone' }))
+        const heard = made.flatMap(body => sendSignal(rec({ kind: 'Delivered', of: said(body) })))
         expect(heard.map(signal => signal.payload as Rec)).toEqual(sizes.map(([size], i) => mcast(i, size)))
       }),
       { numRuns: 150 },
     )
   })
   test('a sender that restarts in the middle of a message loses none of its new ones', () => {
-    const hear = totempg(2, 1500)
+    const sendSignal = totempg(2, 1500)
     const heard = [3_000, 10].flatMap(size => {
-      hear(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
-      hear(rec({ kind: 'SyncDone' }))
-      return hear(rec({ kind: 'Delivered', of: said(packets([[size, 0]], 1500)[0] as Any) }))
+      sendSignal(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
+      sendSignal(rec({ kind: 'SyncDone' }))
+      return sendSignal(rec({ kind: 'Delivered', of: said(packets([[size, 0]], 1500)[0] as Any) }))
     })
     expect(heard.map(signal => signal.payload as Rec)).toEqual([mcast(0, 10)])
   })
@@ -156,11 +156,11 @@ describe('packing', () => {
       ],
       1500,
     )
-    const hear = totempg(2, 1500)
-    hear(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
-    hear(rec({ kind: 'SyncDone' }))
+    const sendSignal = totempg(2, 1500)
+    sendSignal(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
+    sendSignal(rec({ kind: 'SyncDone' }))
     for (const missing of [1, 2]) {
-      const heard = made.slice(missing).flatMap(body => hear(rec({ kind: 'Delivered', of: said(body) })))
+      const heard = made.slice(missing).flatMap(body => sendSignal(rec({ kind: 'Delivered', of: said(body) })))
       expect(heard.flatMap(signal => signal.payload ?? [])).toEqual([mcast(1, 10), mcast(2, 10)])
     }
   })

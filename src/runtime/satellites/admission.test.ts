@@ -16,7 +16,7 @@ function cluster(ids: readonly number[], satellites: readonly number[], limits =
   const timers: string[] = []
   let [members, seq] = [ids, 0]
 
-  function hear(signal: Named, who = members): void {
+  function sendSignal(signal: Named, who = members): void {
     for (const node of nodes.filter(one => who.includes(one.self))) {
       const step = nodeStep(node, states.get(node.self) ?? [], { kind: 'signal', signal })
       states.set(node.self, step.state)
@@ -26,19 +26,19 @@ function cluster(ids: readonly number[], satellites: readonly number[], limits =
           words.push(rec({ ...effect.signal, kind: 'Told', from: node.self }))
       }
     }
-    for (let word = words.shift(); word; word = words.shift()) hear(word)
+    for (let word = words.shift(); word; word = words.shift()) sendSignal(word)
   }
 
   function install(next: readonly number[]): void {
     members = next
     const ring = rec({ rep: Math.min(...members), seq: ++seq })
-    hear(rec({ kind: 'Regular', ring, members: setOf(members) }))
-    hear(rec({ kind: 'QuorumChanged', quorate: true }))
-    hear(rec({ kind: 'SyncDone', ring }))
+    sendSignal(rec({ kind: 'Regular', ring, members: setOf(members) }))
+    sendSignal(rec({ kind: 'QuorumChanged', quorate: true }))
+    sendSignal(rec({ kind: 'SyncDone', ring }))
   }
   const stateOf = (id: number) => (states.get(id) as unknown as [ParentState])[0]
   const courted = (id: number) => stateOf(id).sessions.keys
-  return { install, hear, courted, timers, stateOf }
+  return { install, sendSignal, courted, timers, stateOf }
 }
 
 test('a claim that a new ring cuts short is made again by the same parent', () => {
@@ -50,10 +50,10 @@ test('a claim that a new ring cuts short is made again by the same parent', () =
 })
 
 test('the window of claims does not time out while claims complete, however slowly', () => {
-  const { install, hear, courted, timers } = cluster([1], [101, 102, 103, 104, 105])
+  const { install, sendSignal, courted, timers } = cluster([1], [101, 102, 103, 104, 105])
   install([1])
   timers.length = 0
-  hear(rec({ kind: 'Lost', peer: 101 }))
+  sendSignal(rec({ kind: 'Lost', peer: 101 }))
   expect(courted(1)).toEqual([102, 103, 104])
   expect(timers).toContain('stalled')
 })
@@ -64,16 +64,16 @@ test.each([
   [{ history: 3 }, 3, 3],
   [{ weight: 5 }, 1, 1],
 ])('with %o a parent keeps %i to %i messages, and knows the last that it has dropped', (limits, least, most) => {
-  const { install, hear, stateOf } = cluster([1], [101], limits)
+  const { install, sendSignal, stateOf } = cluster([1], [101], limits)
   install([1])
-  const say = (word: object) => hear(rec({ kind: 'Told', word: rec(word), from: 1 }))
+  const say = (word: object) => sendSignal(rec({ kind: 'Told', word: rec(word), from: 1 }))
   const own = setOf([rec({ group: 'g', pid: 1 })])
   const arrival = rec({ life: 1, own, resumes: false, debt: null })
   say({ kind: 'Binds', satellite: 101, bond: stateOf(1).sessions.get(101)?.bond, arrival })
   const payload = rec({ kind: 'GroupMcast', group: 'g', pid: 1, body: '0123456789', size: 10 })
   const sizes = new Set<number>()
   for (let sent = 0; sent < 100; sent++) {
-    hear(rec({ kind: 'Deliver', payload, from: 1 }))
+    sendSignal(rec({ kind: 'Deliver', payload, from: 1 }))
     if (sent < 70) continue
     const { news, weight, dropped } = stateOf(1)
     sizes.add(news.size)

@@ -89,7 +89,7 @@ export function createFollower(
     },
   }
   return {
-    hears: kind => signalHandlers[kind],
+    handlerFor: kind => signalHandlers[kind],
     status: () => ({
       satellite: true,
       quorate: quorum.quorate,

@@ -71,7 +71,7 @@ export function parentService(node: Node, parenthood: ParentOptions, ports: Pare
     deliver: (from, message) => void host()?.deliver(from, message),
     lost: (peer: NodeId, why) => {
       if (why && state().open.has(peer)) log('disconnected', `satellite ${peer} is disconnected: ${closeReasons[why]}`)
-      host()?.hear(rec({ kind: 'Lost', peer }))
+      host()?.sendSignal(rec({ kind: 'Lost', peer }))
     },
   })
   const state = () => (host() as Host).state()[index] as unknown as ParentState
@@ -80,7 +80,7 @@ export function parentService(node: Node, parenthood: ParentOptions, ports: Pare
     listing = next
     const config = parentConfig(next.file)
     host()?.configure('Parent', config)
-    host()?.hear(rec({ kind: 'SatellitesReloaded', satellites: config.satellites }))
+    host()?.sendSignal(rec({ kind: 'SatellitesReloaded', satellites: config.satellites }))
   }
 
   function service(ring: () => readonly NodeConf[]): Service {

@@ -70,7 +70,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
     const { incarnation } = host
     const { clock } = daemon.system
     const began = clock.now()
-    const follower = createFollower(node.self, log, daemon.tell)
+    const follower = createFollower(node.self, log, daemon.sendLine)
     host.serve([
       {
         status: () => ({
@@ -101,7 +101,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
       ...(!runsResources(node) && { unknown: enquiryWarning(log) }),
       lost: (peer, why) => {
         follower.connectionLost(peer, why)
-        host?.hear(rec({ kind: 'Lost', peer }))
+        host?.sendSignal(rec({ kind: 'Lost', peer }))
       },
     })
     daemon.serve([{ close: server.close }])
@@ -133,19 +133,19 @@ function enquiryWarning(log: Log): (bytes: Uint8Array) => void {
 function leaveService(host: ServedHost, follower: Follower): Service {
   let left: (() => void) | undefined
   return {
-    hears: kind => (kind === 'ParentLeft' ? () => left?.() : undefined),
+    handlerFor: kind => (kind === 'ParentLeft' ? () => left?.() : undefined),
     shutdown: hurried => {
       const leaving = new Promise<void>(resolve => (left = resolve))
       follower.markLeaving()
-      host.hear(rec({ kind: 'LeaveParent' }))
+      host.sendSignal(rec({ kind: 'LeaveParent' }))
       return Promise.race([leaving, hurried])
     },
   }
 }
 
 function clientServices(daemon: Assembly, host: ServedHost, follower: Follower, configured: Configured): Service[] {
-  const { hear, node } = host
-  const groups = createGroups({ hear, tell: daemon.tell, deliver: daemon.deliver })
+  const { sendSignal, node } = host
+  const groups = createGroups({ sendSignal, sendLine: daemon.sendLine, deliver: daemon.deliver })
   const requests = answering(['join', 'leave', 'send'], (request, client) => {
     if (request.do !== 'leave') follower.addClient(client)
     return groups.ask(client, request)
@@ -154,8 +154,8 @@ function clientServices(daemon: Assembly, host: ServedHost, follower: Follower, 
   return [
     { ...groups, requests },
     { ...follower, requests: { quorum: follower.quorum, watch: (_, client) => follower.watch(client) } },
-    cfgService({ daemon, hear, activateKey: () => undefined, runsResources: runsResources(node) }),
-    shutdownRequests(hear, daemon.tell),
+    cfgService({ daemon, sendSignal, activateKey: () => undefined, runsResources: runsResources(node) }),
+    shutdownRequests(sendSignal, daemon.sendLine),
     {
       reload: configured.reload,
       requests: {

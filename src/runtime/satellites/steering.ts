@@ -7,7 +7,11 @@ import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
 
 /** Handles the commands move, drain and rebalance. Each is answered, with the satellites that move, once the ring has delivered it. */
-export function steeringService(hear: Host['hear'], log: Log, nameOf: (id: NodeId) => string | undefined): Service {
+export function steeringService(
+  sendSignal: Host['sendSignal'],
+  log: Log,
+  nameOf: (id: NodeId) => string | undefined,
+): Service {
   const open = new Map<number, (answered: SatellitesSteered) => void>()
   let requests = 0
   const displayName = (description: string, id: NodeId) => nameOf(id) ?? `${description} ${id}`
@@ -23,7 +27,7 @@ export function steeringService(hear: Host['hear'], log: Log, nameOf: (id: NodeI
         )
         resolve(refusal === null ? { moving: [...moving] } : { error: `cannot ${description}: ${refusal}${partly}` })
       })
-      hear(rec({ kind: 'SteerSatellites', request, steering: rec(steering) }))
+      sendSignal(rec({ kind: 'SteerSatellites', request, steering: rec(steering) }))
     })
   }
 
@@ -34,7 +38,7 @@ export function steeringService(hear: Host['hear'], log: Log, nameOf: (id: NodeI
   }
 
   return {
-    hears: kind => (kind === 'SatellitesSteered' ? answered : undefined),
+    handlerFor: kind => (kind === 'SatellitesSteered' ? answered : undefined),
     requests: {
       'satellites-move': ({ satellite, parent }) =>
         steer(`move ${displayName('satellite', satellite)} to ${displayName('node', parent)}`, {

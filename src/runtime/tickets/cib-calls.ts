@@ -33,11 +33,11 @@ export function cibCalls(ticket: string, host: Host, { cib, clock, log }: CibCal
     try {
       const grant = await cib().read?.(ticket)
       const validFor = grant && Math.max(0, Math.floor(grant.expires * 1000 - clock.wall()))
-      if (grant) host.hear(rec({ kind: 'GrantFound', term: grant.term, validFor }))
+      if (grant) host.sendSignal(rec({ kind: 'GrantFound', term: grant.term, validFor }))
     } catch (error) {
       log(`the CIB cannot be read: ${(error as Error).message}`)
     }
-    host.hear(rec({ kind: 'CibRead' }))
+    host.sendSignal(rec({ kind: 'CibRead' }))
   }
 
   function leaseOf(validFor: number): typeof lease {
@@ -57,7 +57,7 @@ export function cibCalls(ticket: string, host: Host, { cib, clock, log }: CibCal
     } catch (error) {
       cause = (error as Error).message
     }
-    host.hear(rec({ kind: 'CibWritten', outcome }))
+    host.sendSignal(rec({ kind: 'CibWritten', outcome }))
     const { absence } = viewOf(host).writer
     logChange(cause ?? (absence ? absenceTexts[absence] : undefined))
   }
@@ -68,7 +68,7 @@ export function cibCalls(ticket: string, host: Host, { cib, clock, log }: CibCal
   }
 
   return {
-    hears: kind => {
+    handlerFor: kind => {
       if (kind === 'ReadCib') return () => (call = read())
       return kind === 'WriteCib' ? signal => (call = write(signal as WriteCib)) : undefined
     },

@@ -39,10 +39,10 @@ function played(...inputs) {
   host.start()
   for (const input of inputs) {
     if ('term' in input) {
-      host.hear(rec(input))
+      host.sendSignal(rec(input))
       continue
     }
-    host.hear(rec({ kind: 'CibWritten', outcome: rec(input) }))
+    host.sendSignal(rec({ kind: 'CibWritten', outcome: rec(input) }))
     now += 1000
     for (const timer of [...timers]) if (timer.at <= now && timers.delete(timer)) timer.fire()
   }

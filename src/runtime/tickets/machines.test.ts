@@ -42,7 +42,13 @@ function member(place: number, keys = '') {
   }
   const host = createHost(made.node, ports, { incarnation: 0, changes: false, onHalt: idle })
   host.start()
-  return { host, sent, ids, first: ids[0] as number, hear: (signal: object) => host.hear(rec(signal) as Named) }
+  return {
+    host,
+    sent,
+    ids,
+    first: ids[0] as number,
+    sendSignal: (signal: object) => host.sendSignal(rec(signal) as Named),
+  }
 }
 
 test.each([
@@ -62,17 +68,17 @@ test.each([
   ['manual state ne behind', 'behind', false],
   ['auto state eq ready', undefined, true],
 ])('with attr-prereq = %s and the attribute %s, a grant goes to an election: %s', (rule, value, stands) => {
-  const { hear, sent } = member(0, `attr-prereq = ${rule}`)
-  hear({ kind: 'SetAttribute', name: 'state', value: value ?? null })
-  hear({ kind: 'GrantTicket', immediate: true })
+  const { sendSignal, sent } = member(0, `attr-prereq = ${rule}`)
+  sendSignal({ kind: 'SetAttribute', name: 'state', value: value ?? null })
+  sendSignal({ kind: 'GrantTicket', immediate: true })
   expect(sent.includes('RequestVote')).toBe(stands)
 })
 
 /** The first site after an election that only the arbitrator has answered. */
 function elected(blank: boolean) {
   const site = member(0)
-  const { host, hear, ids, first } = site
-  hear({ kind: 'GrantTicket', immediate: !blank })
+  const { host, sendSignal, ids, first } = site
+  sendSignal({ kind: 'GrantTicket', immediate: !blank })
   host.deliver(ids[2], rec({ kind: 'VoteFor', leader: first, term: 0, offer: null }))
   host.fire('Ticket', rec({ kind: 'again' }))
   host.deliver(
@@ -109,9 +115,9 @@ test('of two sites with bids above 0 exactly one outbids the other: by value, no
 test('the settings of a floating member are read as they were written', () => {
   fc.assert(
     fc.property(fc.nat(), fc.boolean(), fc.string(), fc.string(), (value, failback, name, text) => {
-      const { host, hear } = member(0)
-      hear({ kind: 'SetBid', bid: rec({ value, failback }) })
-      hear({ kind: 'SetAttribute', name, value: text })
+      const { host, sendSignal } = member(0)
+      sendSignal({ kind: 'SetBid', bid: rec({ value, failback }) })
+      sendSignal({ kind: 'SetAttribute', name, value: text })
       expect(readSettings(printSettings(viewOf(host)))).toMatchObject({
         bid: { value, failback },
         attributes: [[name, text]],

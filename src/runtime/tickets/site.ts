@@ -34,7 +34,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   function reportSurvey(found: Survey | undefined): void {
     for (const [ticket, host] of hosts) {
       const shutdown = found ? null : (cib().shutdown?.(ticket) ?? null)
-      host.hear(rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null, shutdown }))
+      host.sendSignal(rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null, shutdown }))
     }
   }
 
@@ -75,14 +75,14 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     refresh,
     attach: (ticket, host) => {
       hosts.set(ticket, host)
-      host.serve([{ hears: kind => (kind === 'SurveyCluster' ? () => void refresh() : undefined) }])
+      host.serve([{ handlerFor: kind => (kind === 'SurveyCluster' ? () => void refresh() : undefined) }])
       if (!first) return
       const settings = settingsIn(first, ticket)
       let stored: string | undefined
       const observe = (): void => {
         const before = stored
         stored = printSettings(viewOf(host))
-        if (before === undefined) host.hear(takeOver(ticket, first, settings))
+        if (before === undefined) host.sendSignal(takeOver(ticket, first, settings))
         else if (stored !== before) clock.soon(() => void refresh())
       }
       host.serve([{ observe }])

@@ -112,7 +112,7 @@ export function serveTicket(
     const expires = Math.floor((deadlineOf('expires') ?? 0) / 1000)
     const failure = await options.handler?.({ ticket, expires, signal: running.signal })
     ticketLog.handled(failure)
-    host.hear(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }))
+    host.sendSignal(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }))
   }
 
   function answer(given: Answer): void {
@@ -134,7 +134,7 @@ export function serveTicket(
   }
   host.serve([
     {
-      hears: kind => handlers[kind] as ((signal: Named) => void) | undefined,
+      handlerFor: kind => handlers[kind] as ((signal: Named) => void) | undefined,
       observe: step => {
         begin()
         ticketLog.observe(step)
@@ -156,7 +156,7 @@ export function serveTicket(
 
   async function importAttributes(): Promise<void> {
     for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, maxAttributes) ?? [])
-      if (!view().candidacy.attributes.has(name)) host.hear(rec({ kind: 'SetAttribute', name, value }))
+      if (!view().candidacy.attributes.has(name)) host.sendSignal(rec({ kind: 'SetAttribute', name, value }))
   }
 
   /** Sends an operator's command. Resolves with the first `final` result, or with `interim` after `ms`; other results are ignored. */
@@ -170,12 +170,12 @@ export function serveTicket(
       }
       const cancel = clock.after(ms, () => take())
       waiting.add(take)
-      host.hear(signal)
+      host.sendSignal(signal)
     })
   }
 
   async function set(signal: Named): Promise<Answer> {
-    host.hear(signal)
+    host.sendSignal(signal)
     return stored()
   }
 
@@ -245,7 +245,7 @@ export function serveTicket(
     shutDown: () =>
       new Promise(resolve => {
         exit = resolve
-        host.hear(rec({ kind: 'ShutDown' }))
+        host.sendSignal(rec({ kind: 'ShutDown' }))
       }),
   }
 }

@@ -54,7 +54,7 @@ export function watchAssumptions(world: World): Assumptions {
     role: (machine, resource, _, active) => {
       if (active && booth.dependents.has(resource)) recordOf(machine).activatedAt = now()
     },
-    hears: ({ machine }, kind) => {
+    handlerFor: ({ machine }, kind) => {
       if (kind !== 'WriteTicket' && kind !== 'DrainTicket') return undefined
       return signal => {
         const { granted = true, validFor } = signal as WriteTicket

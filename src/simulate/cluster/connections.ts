@@ -40,7 +40,7 @@ export function createConnections(world: World): Connections {
     later(ms, at, process => {
       if (endsOf(process).get(peer) !== connection) return
       endsOf(process).delete(peer)
-      process.host?.hear(rec({ kind: 'Lost', peer }))
+      process.host?.sendSignal(rec({ kind: 'Lost', peer }))
     })
   }
   function end(connection: Connection, ms: number): void {

@@ -30,7 +30,7 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
   const hasCluster = (machine: Machine): boolean => runs(machine, 'node') && isQuorate(machine)
 
   world.observers.push({
-    hears: (process, kind) => (kind === 'Answered' ? () => void responsible.add(process) : undefined),
+    handlerFor: (process, kind) => (kind === 'Answered' ? () => void responsible.add(process) : undefined),
   })
 
   function members(): Member[] {

@@ -135,7 +135,7 @@ function optionsOf(
     log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
     observer: host => {
       process.host = host
-      return combineListeners(world.observers.map(one => ({ hears: kind => one.hears?.(process, kind) })))
+      return combineListeners(world.observers.map(one => ({ handlerFor: kind => one.handlerFor?.(process, kind) })))
     },
   }
 }

@@ -26,7 +26,7 @@ export function whenDue({ clock, observers }: World, faults: readonly Fault[], b
   const fire = (kind: string): void => {
     for (const fault of armed) if (fault.when === kind && armed.delete(fault)) clock.at(clock.now(), () => begin(fault))
   }
-  observers.push({ hears: (_, kind) => (kind in triggers ? () => fire(kind) : undefined) })
+  observers.push({ handlerFor: (_, kind) => (kind in triggers ? () => fire(kind) : undefined) })
 }
 
 /** Begins a fault, and returns what ends it. Many kinds need only be in `world.faults`: disks, clocks and agents look there. */
@@ -75,7 +75,8 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       const steering = rec(
         fault.action === 'drain' ? { kind: 'DrainParent', parent: machine.nodeid } : { kind: 'Rebalance' },
       )
-      const steer = (steering: object) => process?.host?.hear(rec({ kind: 'SteerSatellites', request: 0, steering }))
+      const steer = (steering: object) =>
+        process?.host?.sendSignal(rec({ kind: 'SteerSatellites', request: 0, steering }))
       if (process) whenRunning(process, () => steer(steering))
       return () => process && whenRunning(process, () => steer(rec({ kind: 'UndrainParent', parent: machine.nodeid })))
     }

@@ -44,7 +44,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   let excused = 0
 
   function tell(watching: Watching | undefined, signal: object, at: number, text?: () => string): void {
-    watching?.hear(rec(signal) as Named, at)
+    watching?.sendSignal(rec(signal) as Named, at)
     const broken = watching?.broken()
     if (broken) violate(world, broken.property, `${text?.() ?? ''} (${broken.site})`)
   }
@@ -92,7 +92,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     role: changeRole,
     agent: tellSite,
     exited: ({ machine, unit }) => unit === 'node' && tellSite(machine, { kind: 'crash' }),
-    hears: ({ machine }, kind) => {
+    handlerFor: ({ machine }, kind) => {
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
       return heard.has(kind) && !world.satellites.includes(machine) ? signal => tellSite(machine, signal) : undefined
     },

@@ -50,8 +50,8 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
     const { machine, host, daemon, leaving } = process
     if (daemon && !leaving) {
       if (me.said === 0 && me.members.size === 0)
-        host?.hear(rec({ kind: 'CpgJoin', client, group: me.group, pid: me.pid }))
-      else host?.hear(rec({ kind: 'CpgMcast', client, body: String(me.said + 1), size: 8 }))
+        host?.sendSignal(rec({ kind: 'CpgJoin', client, group: me.group, pid: me.pid }))
+      else host?.sendSignal(rec({ kind: 'CpgMcast', client, body: String(me.said + 1), size: 8 }))
     }
     const ms = daemon ? machine.r.between(1, 2 * speakEvery) : 10
     clock.at(clock.now() + ms, () => whenRunning(process, () => speak(process, me)))
@@ -64,7 +64,7 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
     me.heard.set(pid, number)
     me.excused.delete(pid)
   }
-  function hears({ machine }: Process, me: Client, kind: string): ((signal: Named) => void) | undefined {
+  function handlerFor({ machine }: Process, me: Client, kind: string): ((signal: Named) => void) | undefined {
     switch (kind) {
       case 'CpgAnswer':
         return signal => void (me.members.size > 0 && (signal as CpgAnswer).result === 'Ok' && me.said++)
@@ -88,7 +88,7 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
       case 'Reached':
         return signal => {
           // Thousands of satellites in one monitor would cost more than all else.
-          if (satellites.length <= groupSize * 10) bonds.hear(signal, machine.nodeid)
+          if (satellites.length <= groupSize * 10) bonds.sendSignal(signal, machine.nodeid)
           const broken = bonds.broken()
           if (broken) violate(world, broken.property, `${machine.name} goes back in the order (${broken.site})`)
         }
@@ -109,7 +109,7 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
       speak(process, me)
     },
     exited: process => clients.delete(process) && bonds.crash(process.machine.nodeid),
-    hears: (process, kind) => clients.get(process) && hears(process, clients.get(process) as Client, kind),
+    handlerFor: (process, kind) => clients.get(process) && handlerFor(process, clients.get(process) as Client, kind),
   })
 
   function amiss(): string | undefined {

@@ -60,9 +60,9 @@ export function startSimulatedSatellite(
       const shutdown = () =>
         new Promise<void>(resolve => {
           left = resolve
-          host.hear(rec({ kind: 'LeaveParent' }))
+          host.sendSignal(rec({ kind: 'LeaveParent' }))
         })
-      host.serve([{ shutdown, hears: kind => (kind === 'ParentLeft' ? () => left() : undefined) }])
+      host.serve([{ shutdown, handlerFor: kind => (kind === 'ParentLeft' ? () => left() : undefined) }])
       const agents = agentsOf(world, process, daemon.system.clock)
       if (site) host.serve([remoteService(daemon, host, { folder: options.folder, agents })])
     },

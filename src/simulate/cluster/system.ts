@@ -34,7 +34,7 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
         process.control = undefined
         if (process.alive) process.machine.sockets.delete(process.unit)
       }
-      return { tell: () => undefined, deliver: () => undefined, close }
+      return { sendLine: () => undefined, deliver: () => undefined, close }
     },
     ask: async (_, asked, ms = 5000) => {
       const awake = (): Promise<void> => new Promise(clock.soon)
@@ -130,9 +130,9 @@ function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machin
       if (process.alive && !(loss && machine.r.chance(loss / 100))) world.net.send(machine.index, to.index, datagram)
       left(null)
     },
-    listen: hear => {
+    listen: sendSignal => {
       process.receive = ({ bytes, source }) => {
-        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => hear(bytes, source))
+        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => sendSignal(bytes, source))
       }
     },
     close: async () => {

@@ -116,7 +116,7 @@ export interface Observer {
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
   /** What takes this kind of signal from a daemon. */
-  readonly hears?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
+  readonly handlerFor?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
   /** A state folder was lost, damaged or replaced by an older one. */
   readonly forgot?: (machine: Machine, unit: Unit) => void
 }

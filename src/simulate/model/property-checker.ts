@@ -81,7 +81,7 @@ export class PropertyChecker {
 
   /** Passes a signal of the world to the monitors. */
   signal(node: NodeId, signal: Named): void {
-    this.#guarded(() => this.#monitors.hear(signal, node))
+    this.#guarded(() => this.#monitors.sendSignal(signal, node))
     this.invalidate()
   }
 

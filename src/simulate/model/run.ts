@@ -249,7 +249,7 @@ export class Run {
     if (!linked || !app) return
     const { sim } = this
     const hosted = hostApp(linked, model.nodes[id - 1] as Node, {
-      hear: signal => {
+      sendSignal: signal => {
         const before = this.steps
         sim.signal(id, signal)
         this.check()

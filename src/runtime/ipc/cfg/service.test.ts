@@ -32,8 +32,8 @@ function served() {
     save: () => undefined,
     record: undefined,
     observe: signalDispatcher([
-      { hears: kind => library.hears?.(kind) },
-      { hears: kind => (kind === 'Multicast' ? signal => sent.push((signal as Multicast).payload) : undefined) },
+      { handlerFor: kind => library.handlerFor?.(kind) },
+      { handlerFor: kind => (kind === 'Multicast' ? signal => sent.push((signal as Multicast).payload) : undefined) },
     ]),
   }
   const host = createHost(node, ports, { incarnation: 0, changes: false, onHalt: why => expect.fail(why.message) })
@@ -42,7 +42,7 @@ function served() {
   const context = { host, ring, daemon: { log: () => undefined } } as unknown as IpcContext
   const library = cfgLibrary(context, { get: () => u32(700) })
   host.start()
-  host.hear(rec({ kind: 'Regular', ring: rec({ rep: 1, seq: 4 }), members: setOf([1, 2]) }))
+  host.sendSignal(rec({ kind: 'Regular', ring: rec({ rep: 1, seq: 4 }), members: setOf([1, 2]) }))
   return { clock, sent, client: () => connect(library) }
 }
 

@@ -50,7 +50,7 @@ export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Libr
     const { client } = connection
     const own: Client = { connection }
     clients.set(client, own)
-    const submit = (kind: string, fields: object = {}): boolean => host.hear(rec({ kind, client, ...fields }))
+    const submit = (kind: string, fields: object = {}): boolean => host.sendSignal(rec({ kind, client, ...fields }))
     const ask = (call: CfgCall, kind: string, fields?: object): Promise<Buffer> =>
       new Promise(resolve => {
         own.respond = resolve
@@ -100,7 +100,7 @@ export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Libr
       clients.get(client)?.connection.event(event)
     },
   }
-  return { name: 'cfg', open, hears: kind => signalHandlers[kind] }
+  return { name: 'cfg', open, handlerFor: kind => signalHandlers[kind] }
 }
 
 function timeoutOf(value: Value | undefined): number {

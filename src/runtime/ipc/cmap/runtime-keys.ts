@@ -43,7 +43,7 @@ export function memberKeys(
     Transitional: markDeparted,
     Regular: install,
   }
-  return { hears: kind => signalHandlers[kind] as ReturnType<Listener['hears']> }
+  return { handlerFor: kind => signalHandlers[kind] as ReturnType<Listener['handlerFor']> }
 }
 
 /** Returns a function that updates `runtime.votequorum.*`. As in corosync, a key appears when its option is first used. */

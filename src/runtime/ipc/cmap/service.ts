@@ -38,7 +38,7 @@ export function cmapLibrary(context: IpcContext): Cmap {
     requests: { cmap: ({ prefix = '' }) => keysAnswer(store.under(prefix)) },
     allows: (uid, gid) => admits(store, uid, gid),
     ...(ofRing && {
-      hears: combineListeners([ofRing, stats]).hears,
+      handlerFor: combineListeners([ofRing, stats]).handlerFor,
       observe: step => {
         ofRing.observe(step)
         stats.observe(step)
@@ -61,7 +61,7 @@ function ringKeys(
   store: Store,
   { daemon, host }: IpcContext,
   ring: RingContext,
-): WritePorts & Required<Pick<Service, 'hears' | 'observe'>> {
+): WritePorts & Required<Pick<Service, 'handlerFor' | 'observe'>> {
   const { node } = host
   const runs = (machine: string) => node.stack.machines.some(one => one.name === machine)
   const configuration = configurationKeys(store, {
@@ -78,7 +78,7 @@ function ringKeys(
     configure: configuration.write,
     cancelWaitForAll: () => errorOf(ring.quorum.command(rec({ kind: 'CancelWaitForAll' }))),
     dynamic: () => ring.conf().dynamic === true && runs('Nodelist'),
-    hears: memberKeys(store, node.self, id => addressesOf(ring, id, node.self)).hears,
+    handlerFor: memberKeys(store, node.self, id => addressesOf(ring, id, node.self)).handlerFor,
     observe: ({ state }) => followVotes(state),
   }
 }

@@ -30,7 +30,7 @@ const [freshFor, trackedEvery] = [100, 1500]
 export function statistics(
   clock: Clock,
   transport: Pick<Transport, 'knet'> | undefined,
-): KeyMap & Required<Pick<Service, 'hears' | 'observe'>> {
+): KeyMap & Required<Pick<Service, 'handlerFor' | 'observe'>> {
   const store = createStore()
   const counts = new Map(Object.keys(counted).map(kind => [kind, { count: 0 }]))
   let refreshed = Number.NEGATIVE_INFINITY
@@ -74,7 +74,7 @@ export function statistics(
       const input = parts[0]?.input
       if (input?.kind === 'message') count(input.message.kind)
     },
-    hears: kind => {
+    handlerFor: kind => {
       if (kind === 'Regular') return () => count(kind)
       if (kind !== 'GatherEntered') return undefined
       return signal => {

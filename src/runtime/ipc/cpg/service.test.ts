@@ -19,19 +19,20 @@ const turn = () => new Promise(setImmediate)
 function served(underWay = 4_194_304) {
   const queue: Any[] = []
   const { node } = configureNode({ name: 'Cpg', machines: [Cpg] }, 1, { Cpg: { enabled: true, underWay } }) as Any
-  const hear = signalDispatcher([
-    { hears: kind => library.hears?.(kind) },
-    { hears: kind => (kind === 'Multicast' ? (signal: Any) => queue.push(signal.payload) : undefined) },
+  const sendSignal = signalDispatcher([
+    { handlerFor: kind => library.handlerFor?.(kind) },
+    { handlerFor: kind => (kind === 'Multicast' ? (signal: Any) => queue.push(signal.payload) : undefined) },
   ])
-  const observe = (step: Any) => void [hear(step), library.observe?.(step)]
+  const observe = (step: Any) => void [sendSignal(step), library.observe?.(step)]
   const host = createHost(node, { save: () => undefined, observe } as Any, { onHalt: expect.fail } as Any)
   const library = cpgLibrary({ host, daemon: { system: { clock: { soon: setImmediate } } } } as Any)
-  const from = (peer: number, payload: Any) => host.hear(rec({ kind: 'Deliver', payload: rec(payload), from: peer }))
+  const from = (peer: number, payload: Any) =>
+    host.sendSignal(rec({ kind: 'Deliver', payload: rec(payload), from: peer }))
   const rotate = () => queue.splice(0).map(payload => from(1, payload) && payload.kind)
   host.start()
-  host.hear(rec({ kind: 'Regular', ring: rec({ rep: 1, seq: 4 }), members: setOf([1, 2]) }))
-  host.hear(rec({ kind: 'Activate', service: 2 }))
-  host.hear(rec({ kind: 'SyncDone' }))
+  host.sendSignal(rec({ kind: 'Regular', ring: rec({ rep: 1, seq: 4 }), members: setOf([1, 2]) }))
+  host.sendSignal(rec({ kind: 'Activate', service: 2 }))
+  host.sendSignal(rec({ kind: 'SyncDone' }))
   function member(pid: number, group = 'crmd\0', flags = 0) {
     const client = connect(library)
     const joined = client.ask(requests.join, 168, { 16: group.length, 24: group, 152: pid, 160: flags })?.u32(16)

@@ -32,7 +32,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
 
   function ask(signal: Named): CsError {
     answer = 'Ok'
-    return host.hear(signal) ? answer : 'NotSupported'
+    return host.sendSignal(signal) ? answer : 'NotSupported'
   }
 
   function open(connection: Connection): Session {
@@ -157,7 +157,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
   return {
     name: 'cpg',
     open,
-    hears: kind => signalHandlers[kind] as ((signal: Named) => void) | undefined,
+    handlerFor: kind => signalHandlers[kind] as ((signal: Named) => void) | undefined,
     observe: step => {
       if (blocked.size === 0 || flushScheduled || step.state[machine] === lastState) return
       flushScheduled = true

@@ -94,7 +94,7 @@ export function quorumLibrary(): Library {
     }
   }
 
-  return { name: 'quorum', hears: kind => signalHandlers[kind], open }
+  return { name: 'quorum', handlerFor: kind => signalHandlers[kind], open }
 }
 
 function quorumEvent({ ring, members, quorate }: Verdict, model: number): Buffer {

@@ -32,7 +32,7 @@ function ring(ids: readonly number[], fixedVotes?: string) {
     world: { kind: 'links', links: calmLinks },
     observe: (id, step) => {
       if (id !== 1) return
-      hear(step)
+      sendSignal(step)
       quorum.observe(step)
       const { members, quorate, totalVotes } = narrated.status(step.state)
       shown.add(`${members} ${quorate} ${totalVotes}`)
@@ -43,13 +43,17 @@ function ring(ids: readonly number[], fixedVotes?: string) {
     node,
     clock,
     fixedVotes,
-    hear: signal => sim.signal(1, signal),
-    tell: (_, line) => watched.push(JSON.parse(line)),
+    sendSignal: signal => sim.signal(1, signal),
+    sendLine: (_, line) => watched.push(JSON.parse(line)),
     status: which => quorumStatus(node, state(), which, String),
   })
   const narrated = createEventLogger(node, () => {})
   const libraries = { quorum: quorumLibrary(), votequorum: votequorumLibrary({ node, state }, quorum) }
-  const hear = signalDispatcher([quorum, narrated, ...Object.values(libraries).map(one => ({ hears: one.hears as never }))])
+  const sendSignal = signalDispatcher([
+    quorum,
+    narrated,
+    ...Object.values(libraries).map(one => ({ handlerFor: one.handlerFor as never })),
+  ])
   for (const id of ids) sim.start(id)
   sim.run(1000)
   shown.clear()

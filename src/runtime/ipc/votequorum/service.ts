@@ -96,7 +96,7 @@ export function votequorumLibrary(host: Pick<Host, 'node' | 'state'>, quorum: Qu
     }
   }
 
-  return { name: 'votequorum', hears: kind => signalHandlers[kind], open }
+  return { name: 'votequorum', handlerFor: kind => signalHandlers[kind], open }
 }
 
 function status(answer: QuorumAnswer): Buffer {

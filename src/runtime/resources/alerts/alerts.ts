@@ -57,5 +57,5 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
       seen = now
     },
   }
-  return { hears: kind => signalHandlers[kind] }
+  return { handlerFor: kind => signalHandlers[kind] }
 }

@@ -12,7 +12,7 @@ import { refusalOf } from '../unsupported.ts'
 import { supplyText } from './supply.ts'
 
 /** Runs on a parent, and adds to each job of a satellite the parameters that the resource has on that satellite. */
-export function dispatching({ cluster, hear, log }: ResourceContext): Listener {
+export function dispatching({ cluster, sendSignal, log }: ResourceContext): Listener {
   let planned: Planned | undefined
   let plan: Plan | undefined
 
@@ -33,14 +33,14 @@ export function dispatching({ cluster, hear, log }: ResourceContext): Listener {
     Prepare: signal => {
       const { satellite, tenure, directive, notice } = signal as Prepare
       const call = directive.kind === 'BeginJob' ? supplyFor(satellite, directive.job, directive.action) : ''
-      hear(rec({ kind: 'Prepared', satellite, tenure, directive, notice, call }))
+      sendSignal(rec({ kind: 'Prepared', satellite, tenure, directive, notice, call }))
     },
     GraceExpired: signal => {
       const names = (signal as GraceExpired).satellites.items.map(id => nameIn(cluster(), id))
       log('resource', `satellite-grace has ended without a report from ${abridgedList(names)}`)
     },
   }
-  return { hears: kind => signalHandlers[kind] }
+  return { handlerFor: kind => signalHandlers[kind] }
 }
 
 const maxNames = 10

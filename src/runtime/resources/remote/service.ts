@@ -25,7 +25,7 @@ interface RemoteServiceOptions {
 const nothing = { ofResource: new Map<string, string>(), attributes: { parameters: {}, meta: {} } }
 
 /** Runs the agents of a satellite, for the machines `RemoteExecutor` and `Executor`. */
-export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteServiceOptions): Service {
+export function remoteService(daemon: Assembly, { sendSignal }: Host, options: RemoteServiceOptions): Service {
   const { folder, agents = realAgents } = options
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
@@ -51,7 +51,7 @@ export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteS
       return why ? refused(why) : inner.run(operation)
     },
   }
-  const context = { executor, hear, log, system }
+  const context = { executor, sendSignal, log, system }
   const calls = agentCalls({
     unplanned: () => ({ ...nothing, source: '', action: undefined, planned: false, first: false }),
     refreshed: call => call,
@@ -83,12 +83,12 @@ export function remoteService(daemon: Assembly, { hear }: Host, options: RemoteS
   }
 
   return {
-    ...combineListeners([{ hears: kind => signalHandlers[kind] }, running]),
+    ...combineListeners([{ handlerFor: kind => signalHandlers[kind] }, running]),
     shutdown: hurried => {
       if (released) return undefined
       log('leaving', 'shutting down after the resources have stopped; a second SIGTERM exits at once')
       const gone = new Promise<void>(resolve => (onRelease = resolve))
-      hear(rec({ kind: 'Resign' }))
+      sendSignal(rec({ kind: 'Resign' }))
       return Promise.race([gone, hurried])
     },
     close: async () => {

@@ -26,7 +26,7 @@ export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefi
 }
 
 /** Applies the signals of the machine `Watchdog` to the device. It has no `close`, so any other exit leaves the device armed. */
-export function watchdogService(device: WatchdogDevice, { hear }: Pick<Host, 'hear'>, log: Log): Service {
+export function watchdogService(device: WatchdogDevice, { sendSignal }: Pick<Host, 'sendSignal'>, log: Log): Service {
   let last = ''
   function report(text: string): void {
     if (text !== last) log('watchdog', `watchdog ${device.path} ${text}`)
@@ -45,7 +45,7 @@ export function watchdogService(device: WatchdogDevice, { hear }: Pick<Host, 'he
     ArmWatchdog: trying('armed', () => {
       device.arm()
       report(armed)
-      hear(rec({ kind: 'WatchdogArmed' }))
+      sendSignal(rec({ kind: 'WatchdogArmed' }))
     }),
     FeedWatchdog: trying('fed', () => {
       device.feed()
@@ -60,5 +60,5 @@ export function watchdogService(device: WatchdogDevice, { hear }: Pick<Host, 'he
       report(`resets this machine within ${timeout}: ${why}`)
     },
   }
-  return { hears: kind => signalHandlers[kind] }
+  return { handlerFor: kind => signalHandlers[kind] }
 }

@@ -77,7 +77,7 @@ export function createMachines(
     ask: signal => {
       const output: Output[] = []
       collected = output
-      host.hear(signal)
+      host.sendSignal(signal)
       collected = undefined
       return output
     },
@@ -88,7 +88,7 @@ export function createMachines(
       const links = linkOptions(self, now)
       host.configure(Links.name, { peers: others(self, nodes), links, mode: modes[now.mode] })
       host.configure(PathMtu.name, { links, every: now.pmtudInterval })
-      host.hear(rec({ kind: 'Relinked' }))
+      host.sendSignal(rec({ kind: 'Relinked' }))
     },
     stop: () => host.stop(false),
   }

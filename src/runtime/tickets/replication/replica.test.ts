@@ -23,10 +23,10 @@ const local = (value: string): LocalValue[] => [{ resource: 'a', name: 'ip', val
 function replicaOf(root: Element, values: readonly LocalValue[], all = values): Replica {
   let take: ((signal: object) => void) | undefined
   const host = {
-    serve: (services: readonly { readonly hears: (kind: string) => (signal: object) => void }[]): void => {
-      take = services[0]?.hears('Decided')
+    serve: (services: readonly { readonly handlerFor: (kind: string) => (signal: object) => void }[]): void => {
+      take = services[0]?.handlerFor('Decided')
     },
-    hear: (): void => take?.({ kind: 'Decided', verdict: 'Proceed', version: [] }),
+    sendSignal: (): void => take?.({ kind: 'Decided', verdict: 'Proceed', version: [] }),
   }
   return openReplica({
     ticket: 'shop',

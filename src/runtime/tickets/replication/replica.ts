@@ -55,11 +55,11 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   const take = (signal: Named): void => {
     decided = signal as Decided
   }
-  host.serve([{ hears: kind => (kind === 'Decided' ? take : undefined) }])
+  host.serve([{ handlerFor: kind => (kind === 'Decided' ? take : undefined) }])
 
   function decide(signal: { readonly kind: string; readonly [field: string]: unknown }): Response {
     decided = undefined
-    host.hear(rec(signal) as never)
+    host.sendSignal(rec(signal) as never)
     const result = decided as Decided | undefined
     if (!result) throw new Error('the member is not running')
     return { outcome: result.verdict, version: entriesOf(result.version), lines: [] }
@@ -80,7 +80,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   async function read(): Promise<Element> {
     const root = await cluster().read()
     const found = recordIn(root, ticket)
-    if (found) host.hear(rec({ kind: 'Recall', version: versionOf(found.version), recorded: found.digest }))
+    if (found) host.sendSignal(rec({ kind: 'Recall', version: versionOf(found.version), recorded: found.digest }))
     return root
   }
 

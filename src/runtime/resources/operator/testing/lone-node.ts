@@ -48,15 +48,15 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
   const [calls, results, active] = [[] as string[], new Map<string, Promise<ActionResult>>(), new Set<string>()]
 
-  function hear(signal: Named): void {
+  function sendSignal(signal: Named): void {
     const step = nodeStep(node, state, { kind: 'signal', signal: signal as never }, {})
     state = step.state
     for (const effect of step.parts.flatMap(part => part.effects)) {
       if (effect.kind !== 'emit') continue
       const { signal: emitted } = effect
       if (emitted.kind === 'Announce')
-        queueMicrotask(() => hear(rec({ kind: 'Announced', word: (emitted as Announce).word, from: 1 })))
-      else resources.hears(emitted.kind)?.(emitted)
+        queueMicrotask(() => sendSignal(rec({ kind: 'Announced', word: (emitted as Announce).word, from: 1 })))
+      else resources.handlerFor(emitted.kind)?.(emitted)
     }
   }
 
@@ -74,7 +74,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     state: () => state,
     members: () => members,
     folder,
-    hear,
+    sendSignal,
     stop: () => undefined,
     log: () => undefined,
     executor: {
@@ -84,11 +84,11 @@ export async function loneNode(cib: string): Promise<LoneNode> {
       close: async () => undefined,
     },
   })
-  const setQuorum = (quorate: boolean): void => hear(rec({ kind: 'QuorumChanged', quorate }))
+  const setQuorum = (quorate: boolean): void => sendSignal(rec({ kind: 'QuorumChanged', quorate }))
   const ring = rec({ rep: 1, seq: 1 })
-  hear(rec({ kind: 'Regular', ring, members: setOf([1]) }))
+  sendSignal(rec({ kind: 'Regular', ring, members: setOf([1]) }))
   setQuorum(true)
-  hear(rec({ kind: 'SyncDone', ring }))
+  sendSignal(rec({ kind: 'SyncDone', ring }))
   const control = await openControl(controlPath(folder), {
     answer: (request, client) => resources.requests?.[request.do]?.(request as never, client) ?? null,
     gone: () => undefined,
