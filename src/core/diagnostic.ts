@@ -4,6 +4,8 @@ export interface Span {
   readonly end: number
   readonly line: number
   readonly column: number
+  /** Set only within a `part of` a machine, whose file is not that of the machine. */
+  readonly file?: string
 }
 
 /** An error or warning about the user's input. Diagnostics are collected and printed in order of position, never thrown. */

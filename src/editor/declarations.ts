@@ -30,7 +30,7 @@ export function declarationsOf(source: SourceTree): readonly Declaration[] {
     [...descendants(source.tree)].flatMap(([node, around]) => {
       if (!('kind' in node)) return []
       const item = around.at(-2)
-      const owner = item && 'name' in item ? item.name.text : undefined
+      const owner = item && ownerOf(item)
       const parent = around[0]?.span ?? node.span
       return [...declared(node, parent), ...bound(node, parent)].map(one => ({
         source,
@@ -41,6 +41,11 @@ export function declarationsOf(source: SourceTree): readonly Declaration[] {
     })
   known.set(source, all)
   return all
+}
+
+/** The name of a top-level declaration; of a `part of` a machine, that of the machine. */
+export function ownerOf(item: Syntax): string | undefined {
+  return item.kind === 'part' ? item.machine.text : 'name' in item ? item.name.text : undefined
 }
 
 function each(sort: Sort, nodes: readonly Named[], scope?: Scope, owner?: Ident): Introduced[] {

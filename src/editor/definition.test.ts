@@ -75,3 +75,25 @@ test('definitions lead into the library, and from an expectation to its property
     expect(definitionOf(at(marked))?.source.module).toBe('muster/types')
   expect(definitionOf(at('violated ^low'))?.name).toBe(at('always ^low').name)
 })
+
+test('a name in a part of a machine leads to the other file, also by its source name', async () => {
+  const part = 'use b: Go\npart of A { on Go { count := config.most + box.size } }'
+  const whole = `signal Go as "Push"  type Box = { size as "big": int }
+machine A { config { most: int }  state { count as "n": int = 0  box: Box = Box(1) }  include p }`
+  const analysis = await analyse(
+    folder,
+    new Map([
+      [path.join(folder, 'b.mu'), whole],
+      [path.join(folder, 'p.mu'), part],
+    ]),
+  )
+  const source = analysis.trees.at(-1) as SourceTree
+  for (const name of ['Go', 'count', 'most', 'size']) {
+    const found = definitionOf({
+      analysis,
+      source,
+      ...(occurrenceAt(source.tree, part.lastIndexOf(name)) as Occurrence),
+    })
+    expect([found?.source.module, found?.name.span.start]).toEqual(['b', whole.indexOf(name)])
+  }
+})

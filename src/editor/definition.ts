@@ -2,9 +2,9 @@ import type { SourceTree } from '../lang/elaborate/context.ts'
 import type { Ident } from '../lang/tree.ts'
 import type { TModule, Type } from '../lang/typed.ts'
 import type { Analysis } from './analysis.ts'
-import { type Declaration, declarationsOf, type Sort } from './declarations.ts'
+import { type Declaration, declarationsOf, ownerOf, type Sort } from './declarations.ts'
 import { covers, type Occurrence, type Syntax } from './syntax.ts'
-import { typesOf } from './types-at.ts'
+import { type Types, typesOf } from './types-at.ts'
 
 /** A name under the cursor. */
 export interface Cursor extends Occurrence {
@@ -22,7 +22,7 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
   const { source, name, around } = cursor
   const named = modulesFrom(cursor)
     .flatMap(declarationsOf)
-    .filter(one => one.name.text === name.text)
+    .filter(one => one.name.text === name.text || one.name.source === name.text)
   const itself = named.find(one => one.source === source && one.name.span.start === name.span.start)
   if (itself) return itself
   const { sorts, owners } = wantedAt(cursor)
@@ -30,7 +30,13 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
   if (owners) return fitting.find(one => owners.includes(one.owner))
   const inScope = fitting.filter(one => one.source === source && one.scope && covers(one.scope, name.span.start))
   const [innermost] = inScope.sort((a, b) => (b.scope?.start ?? 0) - (a.scope?.start ?? 0))
-  const from = source.tree.uses.find(use => use.names.some(one => one.text === name.text))?.module.text
+  const item = around.at(-2)
+  const machine = item && /^(machine|monitor|part)$/.test(item.kind) ? ownerOf(item) : undefined
+  const ofOtherPart = fitting.find(
+    one => machine && one.owner === machine && one.source !== source && one.scope && one.sort !== 'local',
+  )
+  const from = source.tree.uses.find(use => use.names.some(one => one.text === name.text || one.source === name.text))
+    ?.module.text
   const imported = fitting.find(one => one.source.module === from && one.owner === undefined)
   // These need no `use`: they come with their type, machine or model.
   const implied = fitting.filter(one => ['case', 'property', 'group', 'timer'].includes(one.sort))
@@ -39,6 +45,7 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
   )
   return (
     innermost ??
+    ofOtherPart ??
     imported ??
     ofThisItem ??
     implied[0] ??
@@ -47,18 +54,35 @@ export function definitionOf(cursor: Cursor): Declaration | undefined {
 }
 
 /** There the machines and signals of a stack may be named without a `use`. */
-const speaksOfNodes = ({ kind }: Syntax) => kind === 'model' || kind === 'scenario' || kind === 'dot'
+const speaksOfNodes = ({ kind }: Syntax) => kind === 'model' || kind === 'scenario' || kind === 'dot' || kind === 'part'
 
-/** This module and all that it uses, the nearest first. */
+/** This module, the other files of its machines, and all that they use, the nearest first. */
 function modulesFrom({ analysis, source }: Cursor): SourceTree[] {
   const found = new Set([source])
-  for (const { tree } of found)
-    for (const one of analysis.trees) if (tree.uses.some(use => use.module.text === one.module)) found.add(one)
+  for (const { tree } of found) {
+    const machines = machinesIn(tree)
+    for (const one of analysis.trees)
+      if (
+        tree.uses.some(use => use.module.text === one.module) ||
+        machinesIn(one.tree).some(name => machines.includes(name))
+      )
+        found.add(one)
+  }
   return [...found]
 }
 
-export function typesAround({ analysis, source }: Cursor) {
-  return typesOf(analysis.program.modules.get(source.module) as TModule)
+/** The machines that a file declares or has a part of. */
+function machinesIn({ items }: SourceTree['tree']): (string | undefined)[] {
+  return items.filter(item => /^(machine|monitor|part)$/.test(item.kind)).map(ownerOf)
+}
+
+export function typesAround({ analysis, source, around }: Cursor): Types {
+  const { modules } = analysis.program
+  const item = around.at(-2)
+  const home =
+    item?.kind === 'part' &&
+    [...modules.values()].find(one => one.machines.some(({ name }) => name === item.machine.text))
+  return home ? typesOf(home, source.file) : typesOf(modules.get(source.module) as TModule)
 }
 
 const values: Wanted = { sorts: ['local', 'field', 'item', 'group', 'case'] }
@@ -130,7 +154,7 @@ function memberAt(cursor: Cursor, node: Syntax): Wanted {
   const item = cursor.around.at(-2)
   switch (typed?.kind) {
     case 'config':
-      return { sorts: ['config'], owners: item && 'name' in item ? [item.name.text] : [] }
+      return { sorts: ['config'], owners: item ? [ownerOf(item)] : [] }
     case 'get':
       return typed.base.kind === 'viewConfig'
         ? { sorts: ['config'], owners: [typed.base.machine] }

@@ -25,15 +25,17 @@ const references = new Set([
   'mutants',
 ])
 
-const known = new WeakMap<TModule, Types>()
+const known = new WeakMap<TModule, Map<string | undefined, Types>>()
 
-export function typesOf(module: TModule): Types {
-  const types = known.get(module) ?? indexOf(module)
-  known.set(module, types)
+/** With `part`, the types within the parts of the module's machines that lie in that file. */
+export function typesOf(module: TModule, part?: string): Types {
+  const byPart = known.get(module) ?? new Map<string | undefined, Types>()
+  const types = byPart.get(part) ?? indexOf(module, part)
+  known.set(module, byPart.set(part, types))
   return types
 }
 
-function indexOf(module: TModule): Types {
+function indexOf(module: TModule, part: string | undefined): Types {
   const idOf = ({ start, end, line }: Span) => `${start} ${end} ${line}`
   const nodes = new Map<string, TExpr | TStmt>()
   const slots: { readonly slot: Slot; readonly within: Span }[] = []
@@ -43,10 +45,11 @@ function indexOf(module: TModule): Types {
     seen.add(value)
     if ('file' in value && value.file !== module.file) return
     const within = 'span' in value ? (value.span as Span) : around
-    if (within && 'span' in value && 'kind' in value) nodes.set(idOf(within), value as TExpr | TStmt)
-    if (within && 'slot' in value && 'name' in value) slots.push({ slot: value as Slot, within })
-    for (const [key, part] of value instanceof Map ? value : Object.entries(value))
-      if (!references.has(key)) visit(part, within)
+    const isHere = within !== undefined && within.file === part
+    if (isHere && 'span' in value && 'kind' in value) nodes.set(idOf(within), value as TExpr | TStmt)
+    if (isHere && 'slot' in value && 'name' in value) slots.push({ slot: value as Slot, within })
+    for (const [key, inner] of value instanceof Map ? value : Object.entries(value))
+      if (!references.has(key)) visit(inner, within)
   }
   visit(module, undefined)
   return {

@@ -1,6 +1,8 @@
+import { isNamed } from '../lang/elaborate/source-names.ts'
 import type { TModule } from '../lang/typed.ts'
 import { type Context, importing } from './file.ts'
 import type { Doc } from './layout.ts'
+import { Names, reserved } from './names.ts'
 import { specifier } from './specifier.ts'
 import { isValueFunction } from './value-functions.ts'
 
@@ -8,12 +10,29 @@ import { isValueFunction } from './value-functions.ts'
 export function reExports(module: TModule, context: Context): Doc[] {
   return module.uses.flatMap(use => {
     const home = context.program.modules.get(use.module)
-    const names = use.exported && home ? use.names.flatMap(name => generatedFor(name, home, context)) : []
+    const names =
+      use.exported && home ? use.names.flatMap((name, i) => generatedFor(name, home, context, use.written[i])) : []
     return names.length > 0 ? importing('export', names, specifier(`gen/${use.module}`, module.name, context)) : []
   })
 }
 
-function generatedFor(name: string, home: TModule, context: Context): string[] {
+/** The export specifiers for a declaration. If `written` is its name before it was renamed, they carry that name. */
+export function generatedFor(name: string, home: TModule, context: Context, written = name): string[] {
+  const declared = [...home.types.map(one => one.shape), ...home.machines].find(
+    one => 'name' in one && isNamed(one, written) && isNamed(one, name),
+  )
+  if (declared && 'name' in declared) return specifiersOf(declared.name, home, context)
+  const old = new Names(reserved).claim(written)
+  return specifiersOf(name, home, context).map(one => {
+    const suffix = one
+      .replace(/^type /, '')
+      .slice(name.length)
+      .replace(/^_+$/, '')
+    return written === name ? one : `${one} as ${suffix === '' ? old : written + suffix}`
+  })
+}
+
+function specifiersOf(name: string, home: TModule, context: Context): string[] {
   const { of, names } = context.exportsOf(home.name)
   const types = (...all: (string | undefined)[]): string[] => (context.types ? all.map(one => `type ${one}`) : [])
   const type = home.types.find(one => one.name === name)

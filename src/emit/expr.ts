@@ -1,5 +1,7 @@
+import type { Span } from '../core/diagnostic.ts'
 import { type EnumShape, isPlain, type RecordShape } from '../core/shape.ts'
 import { within as parts } from '../lang/interpret/walk.ts'
+import { positionOf } from '../lang/positions.ts'
 import type { TExpr, TFn, Type } from '../lang/typed.ts'
 import { atom, type Code, calling, hugging, parenthesise, prec, textOf } from './code.ts'
 import { emitCollection } from './collections.ts'
@@ -11,8 +13,8 @@ import { bindingsOf, isFlat, literal, simpleSubject, testsOf } from './patterns.
 import { typeText } from './types.ts'
 
 /** The literal `'line:column'`, which is passed to operations that can raise a runtime error. */
-export function position(node: { readonly span: { readonly line: number; readonly column: number } }): string {
-  return quoted(`${node.span.line}:${node.span.column}`)
+export function position(node: { readonly span: Span }): string {
+  return quoted(positionOf(node.span))
 }
 
 /** An expression of a machine or a function. */
@@ -48,7 +50,7 @@ export function emitExpr(expr: TExpr, body: Body): Code {
     case 'left':
       return calling(
         'x.left',
-        quoted(`${file.module.file}:${expr.span.line}:${expr.span.column}`),
+        quoted(`${expr.span.file ?? file.module.file}:${expr.span.line}:${expr.span.column}`),
         emitTimer(expr.timer, expr.args, body),
       )
     default:

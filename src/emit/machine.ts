@@ -238,7 +238,7 @@ function emitSites(machine: TMachine, file: File): Doc {
     ]
     const all = [
       `kind: ${quoted(site.kind)}`,
-      'file',
+      site.file === machine.file ? 'file' : `file: ${quoted(site.file)}`,
       `line: ${site.line}`,
       `column: ${site.column}`,
       `text: ${quoted(site.text)}`,

@@ -1,16 +1,19 @@
 import type { RecordShape } from '../core/shape.ts'
 import { show } from '../lang/elaborate/types.ts'
 import { formatExpr } from '../lang/format.ts'
-import { isLibrary } from '../lang/library.ts'
+import { isForModels, isLibrary } from '../lang/library.ts'
+import { memberIndex } from '../lang/positions.ts'
 import type { Expr } from '../lang/tree.ts'
 import type { TField, TMachine, TProgram } from '../lang/typed.ts'
 import { edgesOf, nameOf } from './edges.ts'
 import { banner } from './module.ts'
 
-/** Each machine with the unique name of its page in gen/, without `.md`. */
+/** Each machine that runs, with the unique name of its page in gen/, without `.md`. */
 export function pageNames(program: TProgram): { readonly machine: TMachine; readonly name: string }[] {
   const taken = new Set<string>()
-  const all = [...program.modules.values()].flatMap(module => (isLibrary(module) ? [] : module.machines))
+  const all = [...program.modules.values()].flatMap(module =>
+    isLibrary(module) || isForModels(module.name) ? [] : module.machines,
+  )
   return all.map(machine => {
     const base = machine.name.replace(/([a-z\d])([A-Z])/g, '$1-$2').toLowerCase()
     let name = base
@@ -67,16 +70,16 @@ function inputs(machine: TMachine): string[] {
     ...machine.handlers.map(one => ({
       input: one.input,
       name: nameOf(one),
-      start: one.span.start,
+      start: memberIndex(machine, one),
       phases: one.phases,
-      cell: sourceLink(machine.file, one.span.line, `line ${one.span.line}`),
+      cell: sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`),
     })),
     ...machine.ignores.map(one => ({
       input: one.input,
       name: one.shape.name,
-      start: one.span.start,
+      start: memberIndex(machine, one),
       phases: one.phases,
-      cell: `ignored: ${one.reason ?? sourceLink(machine.file, one.span.line, `line ${one.span.line}`)}`,
+      cell: `ignored: ${one.reason ?? sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`)}`,
     })),
   ].sort((a, b) => a.start - b.start)
   const names = [...new Set(all.map(one => one.name))]
@@ -113,7 +116,7 @@ function configuration(machine: TMachine): string[] {
     meaning(field),
   ])
   const refused = machine.requires.map(
-    one => `- ${one.reason} (${sourceLink(machine.file, one.span.line, `line ${one.span.line}`)})`,
+    one => `- ${one.reason} (${sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`)})`,
   )
   const refusals = refused.length > 0 ? ['A configuration is refused with:', refused.join('\n')] : []
   return [...section('Configuration', ['setting', 'type', 'default', 'meaning'], rows), ...refusals]

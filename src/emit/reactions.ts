@@ -1,4 +1,5 @@
 import { crash, unhandled } from '../lang/interpret/machine.ts'
+import { memberIndex } from '../lang/positions.ts'
 import type { THandler, TIgnore, TMachine } from '../lang/typed.ts'
 import { calling } from './code.ts'
 import type { File } from './file.ts'
@@ -59,13 +60,13 @@ function entries(machine: TMachine, file: File): Entry[] {
   const all: { name: string; start: number; phases: readonly string[]; reaction: Doc }[] = [
     ...machine.handlers.map((one: THandler) => ({
       name: one.input === 'crash' ? crash.name : (one.shape?.name ?? 'start'),
-      start: one.span.start,
+      start: memberIndex(machine, one),
       phases: one.phases,
       reaction: handlerReaction(one, file, machine),
     })),
     ...machine.ignores.map((one: TIgnore) => ({
       name: one.shape.name,
-      start: one.span.start,
+      start: memberIndex(machine, one),
       phases: one.phases,
       reaction: ignoreReaction(file, one.reason ?? unhandled),
     })),

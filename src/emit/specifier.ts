@@ -1,3 +1,4 @@
+import { isExported } from '../lang/aliases.ts'
 import { isLibrary, libraryModules } from '../lang/library.ts'
 import type { TProgram } from '../lang/typed.ts'
 
@@ -22,7 +23,8 @@ export function specifier(target: string, importer: string, { program, types, pr
   if (target.startsWith('gen/')) {
     const name = target.slice('gen/'.length)
     const module = program.modules.get(name)
-    if (project && module && isLibrary(module)) return `muster-ha/library/${name.slice(libraryModules.length)}`
+    const path = name.slice(libraryModules.length)
+    if (project && module && isLibrary(module)) return `muster-ha/${isExported(path) ? 'library' : 'generated'}/${path}`
     return `${up || './'}${name}${ending}`
   }
   if (project) return 'muster-ha/generated'

@@ -76,7 +76,7 @@ export class Alike {
   }
 
   #tell(span: Span, what: string): void {
-    this.found.push({ file: this.#file, span, what })
+    this.found.push({ file: span.file ?? this.#file, span, what })
   }
 
   // ---------------------------------------------------------------- expressions

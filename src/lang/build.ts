@@ -56,6 +56,14 @@ export function ident(token: Token): Part {
   return { text: token.text, span: token.span }
 }
 
+/** A name with its optional `as "…"`. Its span is the name alone, but the declaration around it covers both. */
+export function declared([name, serialised]: Part): Part {
+  if (serialised === null) return name
+  const made = { ...name, serialised: serialised[1].value }
+  withBrackets.set(made, spanOf([name, serialised]))
+  return made
+}
+
 /** `first, next, …` as the rules give it: the first, and pairs of a separator and the next. */
 export function list(first: Part, rest: Part): Part[] {
   return [first, ...rest.map((pair: Part) => pair[1])]

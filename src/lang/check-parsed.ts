@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
+import type { SerialisedReference } from './elaborate/context.ts'
 import { elaborate } from './elaborate/program.ts'
 import { isLibrary, linked } from './library.ts'
 import type { Parsed } from './parse.ts'
@@ -32,9 +33,18 @@ export function checkParsed(parsed: readonly (SpecFile & Parsed)[]): Checked {
 
 /** What can be made of the files that parse, errors or not. */
 export function elaborated(parsed: readonly (SpecFile & Parsed)[]) {
-  const trees = linked(parsed.flatMap(({ tree, ...one }) => (tree ? [{ ...one, tree }] : [])))
-  const { program, diagnostics } = elaborate(trees)
-  return { trees, program, diagnostics: sorted(diagnostics.filter(one => one.severity === 'error' || !isLibrary(one))) }
+  const references: SerialisedReference[] = []
+  const trees = linked(
+    parsed.flatMap(({ tree, ...one }) => (tree ? [{ ...one, tree }] : [])),
+    references,
+  )
+  const { program, diagnostics } = elaborate(trees, references)
+  return {
+    trees,
+    program,
+    references,
+    diagnostics: sorted(diagnostics.filter(one => one.severity === 'error' || !isLibrary(one))),
+  }
 }
 
 function sorted(diagnostics: readonly Diagnostic[]): Diagnostic[] {

@@ -1,3 +1,4 @@
+import type { Qualified } from './aliases.ts'
 import type { SourceTree } from './elaborate/context.ts'
 import type { Use } from './tree.ts'
 
@@ -6,25 +7,31 @@ import type { Use } from './tree.ts'
  * to know of the way that a name took.
  */
 export function withExportsFollowed(files: readonly SourceTree[]): readonly SourceTree[] {
-  const passedOn = new Map<string, string>()
+  const passedOn = new Map<string, Qualified>()
   for (const { module, tree } of files)
     for (const use of tree.uses)
-      if (use.exported) for (const name of use.names) passedOn.set(`${module} ${name.text}`, use.module.text)
+      if (use.exported)
+        for (const name of use.names)
+          passedOn.set(`${module} ${name.source ?? name.text}`, { module: use.module.text, name: name.text })
   if (passedOn.size === 0) return files
 
-  const homeOf = (module: string, name: string): string => {
+  const homeOf = (module: string, name: string): Qualified => {
     // A set ends a cycle, which is reported with the other cycles of modules.
-    const way = new Set([module])
-    for (const one of way) way.add(passedOn.get(`${one} ${name}`) ?? one)
-    return [...way].at(-1) ?? module
+    const way = new Set<Qualified>([{ module, name }])
+    for (const one of way) way.add(passedOn.get(`${one.module} ${one.name}`) ?? one)
+    return [...way].at(-1) as Qualified
   }
   const followed = (use: Use): Use[] => {
     const homes = use.names.map(name => homeOf(use.module.text, name.text))
     // The module that was named stays in use, even if it declares none of the names.
-    return [...new Set([use.module.text, ...homes])].map(text => ({
+    return [...new Set([use.module.text, ...homes.map(one => one.module)])].map(text => ({
       ...use,
       module: { ...use.module, text },
-      names: use.names.filter((_, i) => homes[i] === text),
+      names: use.names.flatMap((name, i) => {
+        const home = homes[i] as Qualified
+        if (home.module !== text) return []
+        return home.name === name.text ? name : { ...name, text: home.name, source: name.source ?? name.text }
+      }),
     }))
   }
   return files.map(file => ({ ...file, tree: { ...file.tree, uses: file.tree.uses.flatMap(followed) } }))

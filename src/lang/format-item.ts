@@ -32,7 +32,7 @@ export function itemDoc(ink: Ink, item: Item): Doc {
     case 'type': {
       const name = identDoc(ink, item.name)
       return [
-        'type ',
+        item.ordered ? 'ordered type ' : 'type ',
         name,
         ' =',
         item.body.kind === 'cases' ? casesDoc(ink, item.body) : [' ', typeDoc(ink, item.body)],
@@ -57,8 +57,9 @@ export function itemDoc(ink: Ink, item: Item): Doc {
     case 'fn':
       return fnDoc(ink, item)
     case 'machine':
-    case 'monitor': {
-      const name = identDoc(ink, item.name)
+    case 'monitor':
+    case 'part': {
+      const name: Doc = item.kind === 'part' ? ['of ', identDoc(ink, item.machine)] : identDoc(ink, item.name)
       const parts = stack(ink, item.parts, { print: part => partDoc(ink, part), end: item.span.end })
       return [`${item.kind} `, name, ' ', closed(item.parts.length, parts)]
     }
@@ -136,6 +137,8 @@ export function partDoc(ink: Ink, part: MachinePart): Doc {
     case 'config':
     case 'durable':
       return [`${part.kind} `, fieldsDoc(ink, part.fields, part.span.end)]
+    case 'include':
+      return ['include ', identDoc(ink, part.module)]
     case 'phases':
       return ['phases ', listOf(part.names.map(name => identDoc(ink, name)))]
     case 'state': {

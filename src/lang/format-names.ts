@@ -4,7 +4,11 @@ import { writeNumber, writeText } from './literals.ts'
 import type { Ident, Param, Pattern, TypeExpr } from './tree.ts'
 
 export function identDoc(ink: Ink, name: Ident): Doc {
-  return [ink.before(name.span.start), name.text]
+  return [
+    ink.before(name.span.start),
+    name.text,
+    name.serialised === undefined ? '' : ` as ${writeText(name.serialised)}`,
+  ]
 }
 export function namesDoc(ink: Ink, names: readonly Ident[]): Doc {
   return commas(names.map(name => identDoc(ink, name)))

@@ -36,7 +36,7 @@ export function canonical(item: Item): string {
   return render(itemDoc(plainInk, item), 'one line')
 }
 
-const large: ReadonlySet<Item['kind']> = new Set<Item['kind']>(['machine', 'monitor', 'scenario', 'mutant'])
+const large: ReadonlySet<Item['kind']> = new Set<Item['kind']>(['machine', 'monitor', 'part', 'scenario', 'mutant'])
 
 /** Machines and their like stand apart from their neighbours; the author decides about the rest. */
 function apart(a: Item, b: Item): boolean {

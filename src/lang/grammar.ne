@@ -1,6 +1,6 @@
 @preprocessor typescript
 @{%
-import { binary, documented, ident, inBrackets, list, maybe, node, signed, spanOf } from './build.ts'
+import { binary, declared, documented, ident, inBrackets, list, maybe, node, signed, spanOf } from './build.ts'
 import { tokenTypes } from './lexer.ts'
 const lexer = tokenTypes as any
 const none: any[] = []
@@ -19,39 +19,43 @@ module -> word (("/" | "-") word):*
         {% d => ({ text: d[0].text + d[1].map((p: any) => p[0][0].text + p[1].text).join(''), span: spanOf(d) }) %}
 word -> %name {% d => ident(d[0]) %}
 Word -> %Name {% d => ident(d[0]) %}
+# A name where it is declared: `as "Old"` gives it another name on the wire, on disk, in traces and in generated code.
+declaredWord -> word ("as" %text):? {% declared %}
+DeclaredWord -> Word ("as" %text):? {% declared %}
 any -> word {% id %} | Word {% id %}
 Names -> Word ("," Word):* {% d => list(d[0], d[1]) %}
 anyNames -> any ("," any):* {% d => list(d[0], d[1]) %}
 words -> word ("," word):* {% d => list(d[0], d[1]) %}
 
 item -> typeDecl {% id %} | simpleDecl {% id %} | fnDecl {% id %} | machine {% id %} | monitor {% id %}
-      | stack {% id %} | model {% id %} | mutant {% id %} | scenario {% id %}
+      | stack {% id %} | model {% id %} | mutant {% id %} | scenario {% id %} | machinePart {% id %}
 
 # ---------------------------------------------------------------- types
-typeDecl -> "type" Word "=" typeBody {% d => documented(d, { kind: 'type', name: d[1], body: d[3] }) %}
+typeDecl -> "ordered":? "type" DeclaredWord "=" typeBody
+        {% d => documented(d, { kind: 'type', ordered: d[0] && true, name: d[2], body: d[4] }) %}
 typeBody -> type {% id %}
       | variant ("|" variant):+ {% d => node(d, { kind: 'cases', cases: list(d[0], d[1]) }) %}
       | ("|" variant):+ {% d => node(d, { kind: 'cases', cases: d[0].map((p: any) => p[1]) }) %}
-      | Word "(" vfields ")" {% d => node(d, { kind: 'cases', cases: [node(d, { name: d[0], fields: d[2] })] }) %}
-variant -> Word ("(" vfields ")"):? {% d => node(d, { name: d[0], fields: maybe(d[1], 1) ?? none }) %}
+      | DeclaredWord "(" vfields ")" {% d => node(d, { kind: 'cases', cases: [node(d, { name: d[0], fields: d[2] })] }) %}
+variant -> DeclaredWord ("(" vfields ")"):? {% d => node(d, { name: d[0], fields: maybe(d[1], 1) ?? none }) %}
 vfields -> vfield ("," vfield):* {% d => list(d[0], d[1]) %}
-vfield -> (word ":"):? type {% d => node(d, { name: maybe(d[0], 0), type: d[1] }) %}
+vfield -> (declaredWord ":"):? type {% d => node(d, { name: maybe(d[0], 0), type: d[1] }) %}
 type -> type "?" {% d => node(d, { kind: 'optional', of: d[0] }) %} | typeAtom {% id %}
 typeAtom -> any {% d => node(d, { kind: 'named', name: d[0] }) %}
       | word "<" type ("," type):* ">" {% d => node(d, { kind: 'applied', name: d[0], args: list(d[2], d[3]) }) %}
       | rangeEnd ".." rangeEnd {% d => node(d, { kind: 'range', min: d[0].value, max: d[2].value }) %}
       | "{" rfield ("," rfield):* "}" {% d => node(d, { kind: 'fields', fields: list(d[1], d[2]) }) %}
-rfield -> param {% id %} | word ":" type "=" pattern {% d => node(d, { name: d[0], type: d[2], fallback: d[4] }) %}
+rfield -> param {% id %} | declaredWord ":" type "=" pattern {% d => node(d, { name: d[0], type: d[2], fallback: d[4] }) %}
 rangeEnd -> "-":? %number {% d => ({ value: signed(d[0], d[1]), span: spanOf(d) }) %}
 
 simpleDecl -> "epoch" Word ("per" Word):? {% d => documented(d, { kind: 'epoch', name: d[1], per: maybe(d[2], 1) }) %}
-      | "opaque" Word {% d => documented(d, { kind: 'opaque', name: d[1] }) %}
-      | "signal" Word rfields:? {% d => documented(d, { kind: 'signal', name: d[1], params: d[2]?.list ?? none }) %}
-      | "message" Word rfields:? {% d => documented(d, { kind: 'message', name: d[1], params: d[2]?.list ?? none }) %}
+      | "opaque" DeclaredWord {% d => documented(d, { kind: 'opaque', name: d[1] }) %}
+      | "signal" DeclaredWord rfields:? {% d => documented(d, { kind: 'signal', name: d[1], params: d[2]?.list ?? none }) %}
+      | "message" DeclaredWord rfields:? {% d => documented(d, { kind: 'message', name: d[1], params: d[2]?.list ?? none }) %}
       | "const" word ":" type "=" expr {% d => documented(d, { kind: 'const', name: d[1], type: d[3], value: d[5] }) %}
 params -> "(" (param ("," param):*):? ")" {% d => ({ list: d[1] ? list(d[1][0], d[1][1]) : none, span: spanOf(d) }) %}
 rfields -> "(" (rfield ("," rfield):*):? ")" {% d => ({ list: d[1] ? list(d[1][0], d[1][1]) : none, span: spanOf(d) }) %}
-param -> word ":" type {% d => node(d, { name: d[0], type: d[2] }) %}
+param -> declaredWord ":" type {% d => node(d, { name: d[0], type: d[2] }) %}
 
 fnDecl -> "fn" word params ":" type fnBody
         {% d => documented(d, { kind: 'fn', name: d[1], params: d[2].list, result: d[4], body: d[5] }) %}
@@ -64,13 +68,15 @@ routine -> "routine" word params (":" type):? block
       {% d => documented(d, { kind: 'routine', name: d[1], params: d[2].list, result: maybe(d[3], 1), body: d[4] }) %}
 
 # ---------------------------------------------------------------- machines and monitors
-machine -> "machine" Word "{" part:* "}" {% d => documented(d, { kind: 'machine', name: d[1], parts: d[3] }) %}
-monitor -> "monitor" Word "{" part:* "}" {% d => documented(d, { kind: 'monitor', name: d[1], parts: d[3] }) %}
+machine -> "machine" DeclaredWord "{" part:* "}" {% d => documented(d, { kind: 'machine', name: d[1], parts: d[3] }) %}
+monitor -> "monitor" DeclaredWord "{" part:* "}" {% d => documented(d, { kind: 'monitor', name: d[1], parts: d[3] }) %}
+machinePart -> "part" "of" Word "{" part:* "}" {% d => documented(d, { kind: 'part', machine: d[2], parts: d[4] }) %}
 part -> "config" "{" fields "}" {% d => documented(d, { kind: 'config', fields: d[2] }) %}
-      | "phases" Names {% d => documented(d, { kind: 'phases', names: d[1] }) %}
+      | "phases" DeclaredWord ("," DeclaredWord):* {% d => documented(d, { kind: 'phases', names: list(d[1], d[2]) }) %}
+      | "include" module {% d => documented(d, { kind: 'include', module: d[1] }) %}
       | "durable" "{" fields "}" {% d => documented(d, { kind: 'durable', fields: d[2] }) %}
       | "state" inPhases:? "{" fields "}" {% d => documented(d, { kind: 'state', phases: d[1] ?? none, fields: d[3] }) %}
-      | "timer" word params:? "=" expr (".." expr):?
+      | "timer" declaredWord params:? "=" expr (".." expr):?
         {% d => documented(d, { kind: 'timer', name: d[1], params: d[2]?.list ?? none, least: d[4], most: maybe(d[5], 1) }) %}
       | "require" expr "else" %text {% d => documented(d, { kind: 'require', condition: d[1], reason: d[3].value }) %}
       | "ignore" any ("," any):* inPhases:? ("because" %text):?
@@ -82,7 +88,8 @@ inPhases -> "in" Names {% d => d[1] %}
 binds -> "(" bind ("," bind):* ")" {% d => list(d[1], d[2]) %}
 bind -> word (":" word):? {% d => node(d, { field: d[0], name: d[1] ? d[1][1] : d[0] }) %}
 fields -> (field (",":? field):*):? {% d => (d[0] ? list(d[0][0], d[0][1]) : none) %}
-field -> %name ":" type ("=" expr):? {% d => documented(d, { name: ident(d[0]), type: d[2], initial: maybe(d[3], 1) }) %}
+field -> %name ("as" %text):? ":" type ("=" expr):?
+        {% d => documented(d, { name: declared([ident(d[0]), d[1]]), type: d[3], initial: maybe(d[4], 1) }) %}
 property -> ("always" | "sometimes" | "eventually") severity:? word ":" expr
         {% d => documented(d, { kind: 'property', temporal: d[0][0].text, severity: d[1]?.[0].text, name: d[2], condition: d[4] }) %}
       | "eventually" severity:? word each ":" expr
@@ -182,7 +189,7 @@ pattern -> Word ("(" pattern ("," pattern):* ")"):?
       | ("true" | "false") {% d => node(d, { kind: 'boolPattern', value: d[0][0].text === 'true' }) %}
 
 # ---------------------------------------------------------------- models, mutants, scenarios
-stack -> "stack" Word "=" Names {% d => documented(d, { kind: 'stack', name: d[1], machines: d[3] }) %}
+stack -> "stack" DeclaredWord "=" Names {% d => documented(d, { kind: 'stack', name: d[1], machines: d[3] }) %}
 model -> "model" Word ("of" Word):? "{" modelPart:* "}"
         {% d => documented(d, { kind: 'model', name: d[1], base: maybe(d[2], 1), parts: d[4] }) %}
 modelPart -> "nodes" (word ":"):? %number ("of" Word):? configs:?

@@ -1,7 +1,9 @@
-import type { SourceTree } from './elaborate/context.ts'
+import { aliased, type Qualified } from './aliases.ts'
+import type { SerialisedReference, SourceTree } from './elaborate/context.ts'
 import { bareTexts } from './elaborate/hash.ts'
 import { withExportsFollowed } from './exports.ts'
-import type { Item } from './tree.ts'
+import { withSerialisedNames } from './serialised.ts'
+import type { Ident, Item, Use } from './tree.ts'
 
 // Muster's own specs as a library under somebody else's: there `spec/evs.mu` is the module `muster/evs`.
 
@@ -11,6 +13,11 @@ export const libraryFiles = 'muster-ha/'
 /** Whether a module, a model or a diagnostic is of the library, and not of the specs that use it. */
 export function isLibrary({ file }: { readonly file: string }): boolean {
   return file.startsWith(`${libraryFiles}spec/`)
+}
+
+/** Whether the machines of a module exist only in models: it is, or lies below, `models`, `examples` or `testing`. */
+export function isForModels(module: string): boolean {
+  return /(^|\/)(models|examples|testing)(\/|$)/.test(module)
 }
 
 /** The modules that `use name` may mean in this file; it means the first that exists. */
@@ -24,9 +31,9 @@ export function meanings(name: string, from: { readonly file: string }): string[
  * These files with each `use` resolved. Machines, stacks and models are known by their names alone, so the library keeps
  * only those that are needed: the names of the others are free.
  */
-export function linked(files: readonly SourceTree[]): SourceTree[] {
-  const modules = new Set(files.map(one => one.module))
-  const all = withExportsFollowed(files.map(one => resolved(one, modules)))
+export function linked(files: readonly SourceTree[], references: SerialisedReference[] = []): SourceTree[] {
+  const modules = new Map(files.map(one => [one.module, one]))
+  const all = withSerialisedNames(withExportsFollowed(files.map(one => resolved(one, modules))), isLibrary, references)
   const own = all.filter(one => !isLibrary(one))
   const library = all.filter(isLibrary).map(one => ({ ...one, bare: one.bare ?? bareTexts(one.text, one.tree) }))
   const needed = neededOf(library, own)
@@ -34,12 +41,42 @@ export function linked(files: readonly SourceTree[]): SourceTree[] {
   return [...library.map(one => pruned(one, needed)), ...own]
 }
 
-function resolved(file: SourceTree, modules: ReadonlySet<string>): SourceTree {
-  const uses = file.tree.uses.map(use => {
-    const text = meanings(use.module.text, file).find(name => modules.has(name)) ?? use.module.text
-    return { ...use, module: { ...use.module, text } }
+/** Where the table of aliases puts a name of the module that `use` names, as a path that `meanings` resolves. */
+export function aliasedUse(module: string, name: string): Qualified {
+  const prefix = module.startsWith(libraryModules) ? libraryModules : ''
+  const target = aliased({ module: module.slice(prefix.length), name })
+  return { module: prefix + target.module, name: target.name }
+}
+
+function resolved(file: SourceTree, modules: ReadonlyMap<string, SourceTree>): SourceTree {
+  const find = (path: string): SourceTree | undefined => meanings(path, file).flatMap(one => modules.get(one) ?? [])[0]
+  const uses = file.tree.uses.flatMap((use): Use[] => {
+    const named = find(use.module.text)
+    const home = named ?? find(aliasedUse(use.module.text, '').module)
+    const byModule = new Map<string, Ident[]>(
+      home || use.names.length === 0 ? [[home?.module ?? use.module.text, []]] : [],
+    )
+    for (const name of use.names) {
+      // An alias applies only where the name is missing, so the specs of earlier releases keep their meaning.
+      const alias = offers(named, name.text) ? undefined : aliasedUse(named?.module ?? use.module.text, name.text)
+      const target = alias && (modules.get(alias.module) ?? find(alias.module))
+      const applies = alias && target && offers(target, alias.name)
+      const module = (applies ? target : home)?.module ?? use.module.text
+      const now = applies && alias.name !== name.text ? { ...name, text: alias.name, source: name.text } : name
+      byModule.set(module, [...(byModule.get(module) ?? []), now])
+    }
+    return [...byModule].map(([text, names]) => ({ ...use, module: { ...use.module, text }, names }))
   })
   return { ...file, tree: { ...file.tree, uses } }
+}
+
+/** Whether a module declares a name or passes it on. */
+function offers(file: SourceTree | undefined, name: string): boolean {
+  const { items = [], uses = [] } = file?.tree ?? {}
+  return (
+    items.some(item => 'name' in item && (item.name.text === name || item.name.serialised === name)) ||
+    uses.some(use => use.exported && use.names.some(one => one.text === name))
+  )
 }
 
 type Library = Required<SourceTree>
@@ -55,8 +92,10 @@ function neededOf(library: readonly Library[], own: readonly SourceTree[]): Set<
   const mentions = new Map<string, string[]>()
   for (const file of library) {
     const imports = new Map(importsOf(file))
+    for (const item of file.tree.items)
+      if ('name' in item && item.name.source) imports.set(item.name.source, idOf(file.module, item.name.text))
     for (const [i, item] of file.tree.items.entries()) {
-      if (item.kind === 'scenario' || item.kind === 'mutant') continue
+      if (item.kind === 'scenario' || item.kind === 'mutant' || item.kind === 'part') continue
       const id = idOf(file.module, item.name.text)
       const names = /^(fn|stack|model)$/.test(item.kind) ? (file.bare[i]?.match(/\b[A-Z]\w*/g) ?? []) : []
       mentions.set(
@@ -71,12 +110,16 @@ function neededOf(library: readonly Library[], own: readonly SourceTree[]): Set<
 }
 
 function importsOf({ tree }: SourceTree): [name: string, id: string][] {
-  return tree.uses.flatMap(use => use.names.map(({ text }): [string, string] => [text, idOf(use.module.text, text)]))
+  return tree.uses.flatMap(use =>
+    use.names.map(({ text, source = text }): [string, string] => [source, idOf(use.module.text, text)]),
+  )
 }
 
 function pruned(file: Library, needed: ReadonlySet<string>): SourceTree {
   const stays = file.tree.items.map(
-    item => item.kind !== 'scenario' && item.kind !== 'mutant' && needed.has(idOf(file.module, item.name.text)),
+    item =>
+      item.kind === 'part' ||
+      (item.kind !== 'scenario' && item.kind !== 'mutant' && needed.has(idOf(file.module, item.name.text))),
   )
   const uses = file.tree.uses.map(use => ({
     ...use,

@@ -1,5 +1,5 @@
 import type { Span } from '../core/diagnostic.ts'
-import type { Block, Expr, Stmt } from './tree.ts'
+import type { Block, Expr, MachinePart, Stmt } from './tree.ts'
 import type { TMachine } from './typed.ts'
 
 /** A machine with one small thing wrong, as somebody might have written it. */
@@ -29,16 +29,31 @@ export const operators = [
 ] as const
 export type Operator = (typeof operators)[number]
 
-/** All mutants of a machine, in the order of their places. Each is one edit of the text; whether it still checks is to be seen. */
-export function mutantsOf(machine: TMachine, text: string): Mutant[] {
+/** All mutants of a machine, in the order of their places. Each is one edit of the text; whether it still checks is to be seen. `files` has the texts of its parts. */
+export function mutantsOf(
+  machine: TMachine,
+  text: string,
+  files: readonly { readonly file: string; readonly text: string }[] = [],
+): Mutant[] {
+  const others = [...new Set(machine.included.map(one => one.file))].filter(file => file !== machine.file)
+  return [{ file: machine.file, text }, ...files.filter(one => others.includes(one.file))].flatMap(one =>
+    mutantsIn(
+      machine.decl.parts.filter(part => (part.span.file ?? machine.file) === one.file),
+      one.file,
+      one.text,
+    ),
+  )
+}
+
+function mutantsIn(members: readonly MachinePart[], file: string, text: string): Mutant[] {
   const found: Mutant[] = []
   const edit = (operator: Operator, span: Span, to: string) => {
     const from = text.slice(span.start, span.end)
-    const name = `${operator}@${machine.file}:${span.line}:${span.column}`
-    found.push({ name, operator, file: machine.file, span, from, to })
+    const name = `${operator}@${file}:${span.line}:${span.column}`
+    found.push({ name, operator, file, span, from, to })
   }
   const textOf = (span: Span) => text.slice(span.start, span.end)
-  visit(machine.decl, node => {
+  visit(members, node => {
     if (isStmt(node)) statement(node, textOf, edit)
     else if (node.kind === 'binary') operatorOf(node as unknown as Expr & { kind: 'binary' }, text, edit)
     else if (node.kind === 'number') {

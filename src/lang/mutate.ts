@@ -8,9 +8,12 @@ export function mutated(
   files: readonly { readonly module: string; readonly file: string; readonly text: string }[],
   mutant: TMutant,
 ): Checked {
-  const target = files.find(file => file.file === mutant.machine.file)
-  if (!target) throw new Error(`${mutant.machine.file} is not among the files`)
-  const made = applyChanges(target.text, mutant.machine.span, mutant.decl.changes)
+  const regions = [mutant.machine, ...mutant.machine.included].map(({ file, span }): Region => {
+    const text = files.find(one => one.file === file)?.text
+    if (text === undefined) throw new Error(`${file} is not among the files`)
+    return { file, text, span }
+  })
+  const made = cutsFor(regions, mutant.decl.changes)
   if ('misfits' in made) {
     const diagnostics = made.misfits.map(({ index, count }): Diagnostic => {
       const change = mutant.decl.changes[index] as TMutant['decl']['changes'][number]
@@ -22,7 +25,12 @@ export function mutated(
     })
     return { program: undefined, diagnostics }
   }
-  return check(files.map(file => (file === target ? { ...file, text: made.text } : file)))
+  return check(
+    files.map(file => {
+      const cuts = made.cuts.filter(cut => cut.file === file.file)
+      return cuts.length > 0 ? { ...file, text: withCuts(file.text, cuts) } : file
+    }),
+  )
 }
 
 /** A change that cannot be made: what it looks for does not occur once, or another change takes a part of it. */
@@ -41,20 +49,54 @@ export function applyChanges(
   machine: { readonly start: number; readonly end: number },
   changes: readonly { readonly from: string; readonly to: string }[],
 ): { readonly text: string } | { readonly misfits: readonly Misfit[] } {
-  const all = lex(text, '').tokens.filter(({ span }) => span.start >= machine.start && span.end <= machine.end)
-  const cuts: { readonly start: number; readonly end: number; readonly to: string }[] = []
+  const made = cutsFor([{ file: '', text, span: machine }], changes)
+  return 'misfits' in made ? made : { text: withCuts(text, made.cuts) }
+}
+
+/** The declaration of a machine, or of one of its parts. */
+interface Region {
+  readonly file: string
+  readonly text: string
+  readonly span: { readonly start: number; readonly end: number }
+}
+
+interface Cut {
+  readonly file: string
+  readonly start: number
+  readonly end: number
+  readonly to: string
+}
+
+function cutsFor(
+  regions: readonly Region[],
+  changes: readonly { readonly from: string; readonly to: string }[],
+): { readonly cuts: readonly Cut[] } | { readonly misfits: readonly Misfit[] } {
+  const lexed = regions.map(({ file, text, span: { start, end } }) => ({
+    file,
+    tokens: lex(text, '').tokens.filter(({ span }) => span.start >= start && span.end <= end),
+  }))
+  const cuts: Cut[] = []
   const misfits: Misfit[] = []
   for (const [index, change] of changes.entries()) {
     const wanted = lex(change.from, '').tokens
-    const places = all.filter((_, at) => wanted.length > 0 && wanted.every((one, i) => all[at + i]?.text === one.text))
-    const first = places[0]
-    const last = first && all[all.indexOf(first) + wanted.length - 1]
-    const overlaps = cuts.some(cut => first && last && cut.start < last.span.end && first.span.start < cut.end)
-    if (places.length !== 1 || !first || !last || overlaps) misfits.push({ index, count: places.length })
-    // The blanks keep a new word from growing together with its neighbours.
-    else cuts.push({ start: first.span.start, end: last.span.end, to: ` ${change.to} ` })
+    const places = lexed.flatMap(({ file, tokens }) =>
+      tokens.flatMap((first, at): Cut[] => {
+        const last = tokens[at + wanted.length - 1]
+        const matches = wanted.length > 0 && wanted.every((one, i) => tokens[at + i]?.text === one.text)
+        // The blanks keep a new word from growing together with its neighbours.
+        return last && matches ? [{ file, start: first.span.start, end: last.span.end, to: ` ${change.to} ` }] : []
+      }),
+    )
+    const [place] = places
+    const overlaps = cuts.some(cut => cut.file === place?.file && cut.start < place.end && place.start < cut.end)
+    if (places.length !== 1 || !place || overlaps) misfits.push({ index, count: places.length })
+    else cuts.push(place)
   }
-  if (misfits.length > 0) return { misfits }
-  cuts.sort((a, b) => b.start - a.start)
-  return { text: cuts.reduce((now, { start, end, to }) => now.slice(0, start) + to + now.slice(end), text) }
+  return misfits.length > 0 ? { misfits } : { cuts }
+}
+
+function withCuts(text: string, cuts: readonly Cut[]): string {
+  return cuts
+    .toSorted((a, b) => b.start - a.start)
+    .reduce((now, { start, end, to }) => now.slice(0, start) + to + now.slice(end), text)
 }

@@ -22,7 +22,7 @@ export function chosenBy({ name, file }: TMachine, stmt: TStmt): Chosen | undefi
   if (chosen.kind !== 'builtin' || chosen.type.kind !== 'node' || chosen.args.length !== 1) return undefined
   const [of] = chosen.args
   if ((chosen.op !== 'min' && chosen.op !== 'max') || !of) return undefined
-  return { machine: name, file, field: stmt.target.field, op: chosen.op, of, span: stmt.span }
+  return { machine: name, file: stmt.span.file ?? file, field: stmt.target.field, op: chosen.op, of, span: stmt.span }
 }
 
 /**
@@ -35,7 +35,7 @@ export function goesOn(machine: TMachine, all: readonly Chosen[]): Telling[] {
   const isOne = (expr: TExpr) => expr.kind === 'field' && fields.has(expr.name)
   const found: Telling[] = []
   const tell = ({ span }: { readonly span: Span }) =>
-    found.push({ file: machine.file, span, what: 'passes on a node that was chosen by its id' })
+    found.push({ file: span.file ?? machine.file, span, what: 'passes on a node that was chosen by its id' })
   const look = (exprs: Iterable<TExpr>) => {
     for (const expr of exprs) if (namesNodes(expr.type)) for (const part of partsOf(expr)) if (isOne(part)) tell(part)
   }

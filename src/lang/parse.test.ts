@@ -22,7 +22,7 @@ describe('a syntax error', () => {
     [
       'machine M { state { x int } }',
       [
-        '1:23 MU001 expected `:`, found `int` (a colon follows the name: `count: int = 0` declares, `count: 3` configures)',
+        '1:23 MU001 expected `as` or `:`, found `int` (a colon follows the name: `count: int = 0` declares, `count: 3` configures)',
       ],
     ],
     ['machine M { on S { x := } }', ['1:25 MU001 expected an expression, found `}`']],

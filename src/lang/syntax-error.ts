@@ -138,6 +138,8 @@ const itemWords: Readonly<Record<string, Token['type']>> = {
     epoch: 'Name',
     opaque: 'Name',
     signal: 'Name',
+    ordered: 'name',
+    part: 'name',
   },
   ...{ message: 'Name', machine: 'Name', monitor: 'Name', stack: 'Name', model: 'Name', mutant: 'Name' },
 }
@@ -150,6 +152,9 @@ function startsLine(tokens: readonly Token[], at: number): boolean {
 function isItemStart(tokens: readonly Token[], at: number): boolean {
   const token = tokens[at]
   if (!token || !Object.hasOwn(itemWords, token.text) || !startsLine(tokens, at)) return false
+  if (token.text === 'type' && tokens[at - 1]?.text === 'ordered') return false
+  if (token.text === 'ordered') return tokens[at + 1]?.text === 'type'
+  if (token.text === 'part') return tokens[at + 1]?.text === 'of'
   return tokens[at + 1]?.type === itemWords[token.text]
 }
 

@@ -11,6 +11,10 @@ export interface TreeNode {
 /** One name as written, with its place. */
 export interface Ident extends TreeNode {
   readonly text: string
+  /** Of a declaration as it is parsed: the text after `as`. */
+  readonly serialised?: string
+  /** After linking: the name as it is written, where `text` has become the serialised name or the target of an alias. */
+  readonly source?: string
 }
 
 export interface Comment extends TreeNode {
@@ -36,6 +40,8 @@ export interface Documented extends TreeNode {
 
 export interface TypeDecl extends Documented {
   readonly kind: 'type'
+  /** `ordered type`: the variants compare in the order of their declaration. */
+  readonly ordered?: true
   readonly name: Ident
   /** An alias or a record (`type Ring = { rep: Node }`), or cases (`type T = Off | Listed(list<Node>)`). */
   readonly body: TypeExpr | Cases
@@ -133,7 +139,15 @@ export interface MonitorDecl extends Documented {
   readonly parts: readonly MachinePart[]
 }
 
+/** `part of Controller { … }`: members of a machine or monitor that another module declares. */
+export interface PartDecl extends Documented {
+  readonly kind: 'part'
+  readonly machine: Ident
+  readonly parts: readonly MachinePart[]
+}
+
 export type MachinePart =
+  | (Documented & { readonly kind: 'include'; readonly module: Ident })
   | (Documented & { readonly kind: 'config'; readonly fields: readonly FieldDecl[] })
   | (Documented & { readonly kind: 'phases'; readonly names: readonly Ident[] })
   | (Documented & { readonly kind: 'durable'; readonly fields: readonly FieldDecl[] })

@@ -7,6 +7,7 @@ import type {
   MessageDecl,
   MonitorDecl,
   OpaqueDecl,
+  PartDecl,
   SignalDecl,
   TreeNode,
   TypeDecl,
@@ -39,6 +40,7 @@ export type Item =
   | FnDecl
   | MachineDecl
   | MonitorDecl
+  | PartDecl
   | StackDecl
   | ModelDecl
   | MutantDecl

@@ -339,7 +339,10 @@ export interface TMachine {
   readonly span: Span
   /** SHA-256 (hex) of the canonical print of the machine and of every declaration it uses, directly or not. */
   readonly hash: string
+  /** With the members of its parts in place of each `include`. */
   readonly decl: MachineDecl | MonitorDecl
+  /** The `part of` declarations that it includes. */
+  readonly included: readonly { readonly file: string; readonly span: Span }[]
   readonly config: readonly TField[]
   readonly requires: readonly { readonly condition: TExpr; readonly reason: string; readonly span: Span }[]
   readonly phases: readonly string[]

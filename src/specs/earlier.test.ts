@@ -2,21 +2,102 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { readSources, type Source, shippedFolder } from './load.ts'
+import { generatedFiles } from '../emit/files.ts'
+import { parseAliases, shippedAliases } from '../lang/aliases.ts'
+import { elaborated } from '../lang/check-parsed.ts'
+import type { TProgram } from '../lang/typed.ts'
+import {
+  loaded,
+  loadSpecs,
+  modelsOf,
+  packageRoot,
+  parsedSource,
+  readSources,
+  type Source,
+  shippedFolder,
+  withLibrary,
+} from './load.ts'
 
-const declaration = /^(?:type|opaque|const|fn|signal|message|machine|monitor|stack) (\w+)/gm
-const declared = (text = '') => [...text.matchAll(declaration)].map(([, name]) => name)
-const passedOn = (text = '') => [...text.matchAll(/^export use \S+ (.*)/gm)].flatMap(([, names]) => names?.split(', '))
+const archive = path.join(shippedFolder(), 'earlier')
+const last = path.join(archive, readdirSync(archive).sort().at(-1) as string)
+const released: Source[] = JSON.parse(gunzipSync(readFileSync(last)).toString()).sources
+const minutes = 180_000
 
-test('every name of the last release can still be used from its module', () => {
-  const archive = path.join(shippedFolder(), 'earlier')
-  const last = path.join(archive, readdirSync(archive).sort().at(-1) as string)
-  const released: Source[] = JSON.parse(gunzipSync(readFileSync(last)).toString()).sources
-  const texts = new Map(readSources(shippedFolder()).map(one => [one.module, one.text]))
-  const lost = released.flatMap(({ module, text }) => {
-    const now = new Set([...declared(texts.get(module)), ...passedOn(texts.get(module))])
-    return declared(text).flatMap(name => (now.has(name) ? [] : `${module}: ${name}`))
-  })
+test('every name of the last release can still be used from its module', { timeout: minutes }, async () => {
+  const users = await Promise.all(
+    released.map(async (source, i): Promise<Source> => {
+      const { items = [], uses = [] } = (await parsedSource(source)).tree ?? {}
+      const names = [
+        ...items.flatMap(item =>
+          'name' in item && item.kind !== 'mutant' ? (item.name.serialised ?? item.name.text) : [],
+        ),
+        ...uses.flatMap(use => (use.exported ? use.names.map(name => name.text) : [])),
+      ]
+      return {
+        module: `user${i}`,
+        file: `user${i}.mu`,
+        text: `use muster/${source.module}${names.length > 0 ? ': ' : ''}${names.join(', ')}`,
+      }
+    }),
+  )
+  const { diagnostics } = await loaded(withLibrary(users, archive))
   expect(released.length).toBeGreaterThan(100)
+  expect(diagnostics.filter(one => one.severity === 'error').map(one => one.message)).toEqual([])
+})
+
+/** The names that a generated file exports, including those that it forwards. */
+function exportsOf(file: string, read: (file: string) => string): string[] {
+  const text = read(file)
+  const whole = [...text.matchAll(/^export \* from '(.*)'/gm)].map(one => path.posix.join(file, '..', one[1] as string))
+  const lists = [...text.matchAll(/^export \{([^}]*)\}/gm)].flatMap(one => one[1]?.match(/\w+(?=\s*(,|$))/g) ?? [])
+  const own = [...text.matchAll(/^export (?:const|function|type|interface) (\w+)/gm)].map(one => one[1] as string)
+  return [...own, ...lists, ...whole.flatMap(one => exportsOf(one, read))]
+}
+
+test('every export and model of the last release still exists', { timeout: minutes }, async () => {
+  const program = (await loaded(released)).program as TProgram
+  const before = generatedFiles(program)
+  const now = (file: string): string => readFileSync(path.join(packageRoot(), 'gen', file), 'utf8')
+  const lost = released.flatMap(({ module }) => {
+    if (!before.has(`${module}.ts`)) return []
+    const kept = new Set(exportsOf(`library/${module}.ts`, now))
+    return exportsOf(`${module}.ts`, file => before.get(file) ?? '').flatMap(name =>
+      kept.has(name) ? [] : `${module}: ${name}`,
+    )
+  })
   expect(lost).toEqual([])
+  const models = modelsOf((await loadSpecs(shippedFolder())).program as TProgram)
+  expect([...modelsOf(program).keys()].filter(name => !models.has(name))).toEqual([])
+})
+
+test('the shipped specs use no alias and no serialised name, and hide no alias', { timeout: minutes }, async () => {
+  const parsed = await Promise.all(readSources(shippedFolder()).map(parsedSource))
+  const offered = new Map(
+    parsed.map(({ module, tree }) => [
+      module,
+      [
+        ...(tree?.items ?? []).flatMap(item => ('name' in item ? item.name.text : [])),
+        ...(tree?.uses ?? []).flatMap(use => (use.exported ? use.names.map(name => name.text) : [])),
+      ],
+    ]),
+  )
+  const aliased = parsed.flatMap(({ file, tree }) =>
+    (tree?.uses ?? [])
+      .filter(use => !use.names.every(name => offered.get(use.module.text)?.includes(name.text)))
+      .map(use => `${file}:${use.span.line}`),
+  )
+  expect(aliased).toEqual([])
+  expect(elaborated(parsed).references.map(one => `${one.file}:${one.span.line}: write ${one.source}`)).toEqual([])
+  const hidden = [...shippedAliases().names].flatMap(([module, names]) =>
+    [...names.keys()].filter(name => offered.get(module)?.includes(name)),
+  )
+  expect(hidden).toEqual([])
+})
+
+test.each([
+  ['a\na -> b', '2: a is given twice'],
+  ['a -> b: x\na -> c: x = y', '2: x of a is given twice'],
+  ['a => b', '1: expected'],
+])('the table of aliases refuses %j', (text, message) => {
+  expect(() => parseAliases(text)).toThrow(`spec/aliases.txt:${message}`)
 })

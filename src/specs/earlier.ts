@@ -45,7 +45,7 @@ export async function keepSpecs(name: string, folder?: string): Promise<string> 
   const release: Release = {
     hashes: Object.fromEntries([...machinesOf(program)].map(([machine, { hash }]) => [machine, hash])),
     sources: sources
-      .filter(({ module }) => !/^(mutants|scenarios)\//.test(module))
+      .filter(({ module }) => !/(^|\/)(mutants|scenarios)(\/|$)/.test(module))
       .map(({ module, text }) => ({ module, text, file: `spec@${name}/${module}.mu` })),
   }
   const file = path.join(archive(), name + ending)

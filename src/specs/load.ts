@@ -2,9 +2,10 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
+import { currentName } from '../lang/aliases.ts'
 import { type Checked, checkParsed, parsedFiles, type SpecFile } from '../lang/check-parsed.ts'
 import { interpretMachine } from '../lang/interpret/machine.ts'
-import { libraryFiles, libraryModules, meanings } from '../lang/library.ts'
+import { aliasedUse, libraryFiles, libraryModules, meanings } from '../lang/library.ts'
 import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideServices } from './externs/services.ts'
@@ -98,7 +99,12 @@ export async function loadFiles(files: readonly Source[], folder?: string): Prom
  */
 export async function loadModels(names: readonly string[], folder?: string): Promise<Specs> {
   const among = (home: string, sources: readonly Source[]): Promise<Specs> | undefined => {
-    const roots = names.flatMap(name => sources.find(one => declaresModel(one, name)) ?? [])
+    const roots = names.flatMap(
+      name =>
+        sources.find(one => declaresModel(one, name)) ??
+        sources.find(one => declaresModel(one, currentName(name))) ??
+        [],
+    )
     return roots.length > 0 && roots.length === names.length ? used(home, sources, roots) : undefined
   }
   for (const home of new Set(folder === undefined ? [specFolder(), shippedFolder()] : [folder])) {
@@ -118,7 +124,7 @@ export function declaresModel({ text }: Source, name: string): boolean {
 export function withLibrary(sources: readonly Source[], folder: string): readonly Source[] {
   if (path.resolve(folder) === shippedFolder()) return sources
   const own = new Set(sources.map(one => one.module))
-  if (sources.every(one => usesOf(one).every(name => own.has(name)))) return sources
+  if (sources.every(one => usesOf(one, false).every(name => own.has(name)))) return sources
   const library = readSources(shippedFolder(), `${libraryFiles}spec`, libraryModules)
   return closure([...library, ...sources], sources)
 }
@@ -165,18 +171,33 @@ export async function parsedSource(one: Source): Promise<Source & Parsed> {
 export function closure(sources: readonly Source[], roots: readonly Source[]): Source[] {
   const all = new Map(sources.map(one => [one.module, one]))
   const found = new Map(roots.map(one => [one.module, one]))
-  for (const source of found.values())
-    for (const name of usesOf(source)) {
-      const [one] = meanings(name, source).flatMap(module => found.get(module) ?? all.get(module) ?? [])
-      if (one) found.set(one.module, one)
-    }
+  const usedBy = (source: Source): Source[] =>
+    usesOf(source, true).flatMap(name =>
+      meanings(name, source)
+        .flatMap(module => found.get(module) ?? all.get(module) ?? [])
+        .slice(0, 1),
+    )
+  for (const source of found.values()) {
+    // A part is checked with the machine that includes it.
+    const machines = /^\s*part\s+of\b/m.test(source.text)
+      ? sources.filter(
+          one => /^\s*include\s/m.test(one.text) && usedBy(one).some(part => part.module === source.module),
+        )
+      : []
+    for (const one of [...usedBy(source), ...machines]) if (!found.has(one.module)) found.set(one.module, one)
+  }
   return [...found.values()]
 }
 
-/** Without parsing, and in any layout. */
-function usesOf({ text }: Source): string[] {
-  const found = text.matchAll(/\/\/.*|".*"|\buse\s+(\w+(?:\s*[/-]\s*\w+)*)/g)
-  return [...found].flatMap(([, name]) => name?.replace(/\s/g, '') ?? [])
+/** The modules that a file uses or includes, without parsing, and in any layout; on request also the targets of their aliases. */
+function usesOf({ text }: Source, aliases: boolean): string[] {
+  const code = text.replace(/\/\/.*|"(?:[^"\\\n]|\\.)*"/g, '')
+  const found = code.matchAll(/\b(?:use|include)\s+(\w+(?:\s*[/-]\s*\w+)*)(?:\s*:\s*(\w+(?:\s*,\s*\w+)*))?/g)
+  return [...found].flatMap(([, path = '', names = '']) => {
+    const module = path.replace(/\s/g, '')
+    const targets = aliases ? ['', ...names.split(',')].map(name => aliasedUse(module, name.trim()).module) : []
+    return [...new Set([module, ...targets])]
+  })
 }
 
 /** All machines and monitors of a program by name. */
@@ -184,9 +205,19 @@ export function machinesOf(program: TProgram): Map<string, TMachine> {
   return new Map([...program.modules.values()].flatMap(module => module.machines.map(one => [one.name, one] as const)))
 }
 
+/** Finds a model under its released name too, but lists current names only. */
+class Models extends Map<string, TModel> {
+  override get(name: string): TModel | undefined {
+    return super.get(name) ?? super.get(currentName(name))
+  }
+  override has(name: string): boolean {
+    return this.get(name) !== undefined
+  }
+}
+
 /** All models of a program by name. */
 export function modelsOf(program: TProgram): Map<string, TModel> {
-  return new Map([...program.modules.values()].flatMap(module => module.models.map(one => [one.name, one] as const)))
+  return new Models([...program.modules.values()].flatMap(module => module.models.map(one => [one.name, one] as const)))
 }
 
 /**

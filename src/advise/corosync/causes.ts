@@ -11,6 +11,7 @@ import { viewOf } from '../../explore/state/property-evaluator.ts'
 import { Space } from '../../explore/world/space.ts'
 import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
+import { isForModels } from '../../lang/library.ts'
 import type { TExpr, TFn, TModel, TProgram } from '../../lang/typed.ts'
 import type { CauseLine, ConfigurationCounterexamples, QuorumCounterexample } from '../../report/causes.ts'
 import { drive, interruptible, stopCondition } from '../../search/drive.ts'
@@ -179,7 +180,7 @@ function counterexamplesOf(
 function unusualConditions(trace: ConcreteTrace, baseline: Report | undefined): CauseLine[] {
   const machines = new Map<string, AnyMachine>()
   for (const { stack } of trace.parts.model.nodes)
-    for (const one of stack.machines) if (!one.module.startsWith('models/')) machines.set(one.name, one)
+    for (const one of stack.machines) if (!isForModels(one.module)) machines.set(one.name, one)
   const found = new Map<string, CauseLine>()
   for (const of of conditionValuesOn(trace))
     for (const [name, values] of of) {
@@ -228,7 +229,7 @@ function newlyTruePredicates(
         if (fn.params.length > 0 || fn.result.kind !== 'bool') return []
         const holds = (node: number, env: Environment) => evaluate(callOnNode(node, machine.name, fn), env) === true
         if (!alive(machine.name).some(node => holds(node, finalEnv) && !holds(node, initialEnv))) return []
-        return [{ file: machine.file, line: fn.span.line, text: `${fn.name}()` }]
+        return [{ file: fn.span.file ?? machine.file, line: fn.span.line, text: `${fn.name}()` }]
       }),
     )
 }

@@ -286,7 +286,7 @@ function showCoverage(
   if (!quiet) process.stdout.write(coverageText(all))
   if (typeof coverage === 'string')
     for (const { file, text } of sources.filter(one =>
-      all.some(({ machine }) => machine.sites[0]?.file === one.file),
+      all.some(({ machine }) => machine.sites.some(site => site.file === one.file)),
     )) {
       const to = path.join(coverage, `${file}.txt`)
       mkdirSync(path.dirname(to), { recursive: true })

@@ -23,7 +23,10 @@ const examples = [...page.matchAll(/```mu\n([\s\S]*?)```/g)].map((found, i) => (
   text: found[1] ?? '',
 }))
 
-const pieces = [...page.matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`/g)].map(found => found[1] ?? found[2] ?? '')
+const modulesPage = readFileSync(path.join(packageRoot(), 'src/docs/reference/modules.md'), 'utf8')
+const pieces = [...(page + modulesPage).matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`/g)].map(
+  found => found[1] ?? found[2] ?? '',
+)
 
 async function searched(program: TProgram, name: string, wanted: readonly string[]) {
   const closed = close(modelsOf(program).get(name) as TModel, program, await linkMachines(program))

@@ -90,7 +90,7 @@ async function mutate(names: readonly string[], options: MutateOptions, leader?:
     if (!machine || text === undefined) continue
     if (models.length === 0) return refuse(`no model of ${name} has an \`expect\` of at most ${most} states`)
     if (isEnding()) break
-    const all = mutantsOf(machine, text).filter(
+    const all = mutantsOf(machine, text, specs.sources).filter(
       one => !options.operators?.length || options.operators.includes(one.operator),
     )
     const trial = { sources: specs.sources, models: models.map(one => one.name), states: most * 4 }

@@ -37,6 +37,13 @@ export interface SourceTree {
   readonly bare?: readonly string[]
 }
 
+/** A reference that spells the serialised name of a declaration that has a source name. */
+export interface SerialisedReference {
+  readonly file: string
+  readonly span: Span
+  readonly source: string
+}
+
 /** A file while it is being checked. */
 export interface Module {
   readonly name: string
@@ -51,6 +58,8 @@ export interface Module {
   readonly consts: Map<string, Const>
   readonly fns: Map<string, { readonly decl: FnDecl; readonly fn: TFn }>
   readonly used: Set<string>
+  /** The key in `visible` of each capitalised name that this file spells differently. */
+  readonly spellings: Map<string, string>
 }
 
 /** Everything that was checked so far; machines, stacks and models are made on demand, each once. */
@@ -64,12 +73,16 @@ export interface Program {
   readonly models: Map<string, TModel>
   /** Where machines name the functions and settings that properties read: those are used, too. */
   readonly viewed: Set<Span>
+  readonly references: SerialisedReference[]
 }
 
 /** The machine whose parts are being elaborated. */
 export interface MachineScope {
   readonly name: string
   readonly monitor: boolean
+  /** The variables, timers and phases that have a source name, and all settings (`source-names.ts`). */
+  readonly members: readonly { readonly name: string }[]
+  readonly settings: readonly { readonly name: string }[]
   readonly config: Map<string, Type>
   readonly fields: Map<string, Type>
   readonly phase: EnumShape | undefined
@@ -134,7 +147,7 @@ export function report(
     severity: 'error',
     code,
     message,
-    file: scope.module.file,
+    file: span.file ?? scope.module.file,
     span,
     ...(hint && { hint }),
   })
@@ -151,7 +164,7 @@ export function warn(
     severity: 'warning',
     code,
     message,
-    file: scope.module.file,
+    file: span.file ?? scope.module.file,
     span,
     ...(hint && { hint }),
   })
@@ -185,7 +198,7 @@ export function bind(scope: Scope, name: Ident, type: Type, mutable = false): { 
   const slot = count === 1 ? base : `${base}_${count}`
   const local: Local = { slot, name: name.text, type, mutable, span: name.span }
   if (name.text === '_') return { scope, local }
-  return { scope: { ...scope, locals: new Map([...scope.locals, [name.text, local]]) }, local }
+  return { scope: { ...scope, locals: new Map([...scope.locals, [name.source ?? name.text, local]]) }, local }
 }
 
 export function fresh(scope: Omit<Scope, 'locals' | 'slots' | 'usedSlots'>): Scope {

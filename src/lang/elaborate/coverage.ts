@@ -1,9 +1,11 @@
 import type { RecordShape } from '../../core/shape.ts'
-import type { MachineDecl, MachinePart, MonitorDecl } from '../tree.ts'
+import type { Ident, MachineDecl, MachinePart, MonitorDecl } from '../tree.ts'
 import type { THandler, TIgnore } from '../typed.ts'
 import { didYouMean, type MachineScope, nameHint, report, type Scope, warn } from './context.ts'
 import { recordNamed } from './names.ts'
+import { scopeAt } from './parts.ts'
 import { firstAt } from './repeats.ts'
+import { memberName } from './source-names.ts'
 
 type Part<K extends MachinePart['kind']> = Extract<MachinePart, { kind: K }>
 
@@ -16,15 +18,17 @@ export function coverage(
   phases: readonly string[],
 ): TIgnore[] {
   const machine = scope.machine as MachineScope
+  const nameOf = (input: Ident): string => (/^[A-Z]/.test(input.text) ? input.text : memberName(scope, input))
+  const phasesOf = (part: Part<'ignores'>): string[] => part.phases.map(one => memberName(scope, one))
   const shapes = new Map<string, { input: TIgnore['input']; shape: RecordShape }>()
   for (const one of handlers)
     if (one.shape && one.input !== 'start' && one.input !== 'crash')
       shapes.set(one.shape.name, { input: one.input, shape: one.shape })
   for (const ident of ignores.flatMap(part => part.inputs)) {
-    if (ident.text === 'any' || shapes.has(ident.text)) continue
-    const timer = machine.timers.get(ident.text)
-    const record = timer ? undefined : recordNamed(scope.module, ident.text)
-    if (timer) shapes.set(ident.text, { input: 'timer', shape: timer.shape })
+    const timer = machine.timers.get(nameOf(ident))
+    const record = timer ? undefined : recordNamed(scopeAt(scope, ident.span).module, ident.text)
+    if (ident.text === 'any' || shapes.has(nameOf(ident))) continue
+    if (timer) shapes.set(timer.shape.name, { input: 'timer', shape: timer.shape })
     else if (record?.sort === 'message' || record?.sort === 'signal')
       shapes.set(ident.text, { input: record.sort, shape: record.shape })
     else
@@ -58,22 +62,20 @@ export function coverage(
   for (const one of handlers) take(one.shape?.name ?? one.input, one.phases, one.span)
   const made: TIgnore[] = []
   for (const part of ignores) {
-    const of = part.phases.length > 0 ? part.phases.map(one => one.text) : all
+    const of = part.phases.length > 0 ? phasesOf(part) : all
     for (const phase of part.phases)
-      if (!phases.includes(phase.text))
+      if (!phases.includes(memberName(scope, phase)))
         report(scope, 'MU045', phase.span, `there is no phase \`${phase.text}\``, didYouMean(phase.text, phases))
     for (const ident of part.inputs) {
-      const found = shapes.get(ident.text)
+      const found = shapes.get(nameOf(ident))
       if (!found) continue
-      take(ident.text, of, ident.span)
+      take(nameOf(ident), of, ident.span)
       made.push({ span: part.span, ...found, phases: phases.length > 0 ? of : [], reason: part.reason })
     }
   }
   for (const part of ignores.filter(one => one.inputs.some(ident => ident.text === 'any')))
     for (const [name, found] of shapes) {
-      const of = (part.phases.length > 0 ? part.phases.map(one => one.text) : all).filter(
-        phase => !taken.has(`${name} in ${phase}`),
-      )
+      const of = (part.phases.length > 0 ? phasesOf(part) : all).filter(phase => !taken.has(`${name} in ${phase}`))
       if (of.length === 0) continue
       for (const phase of of) taken.set(`${name} in ${phase}`, part.span)
       made.push({ span: part.span, ...found, phases: phases.length > 0 ? of : [], reason: part.reason })

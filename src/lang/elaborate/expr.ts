@@ -7,9 +7,11 @@ import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { bind, didYouMean, failed, report, type Scope } from './context.ts'
 import { mismatchHint } from './hints.ts'
 import { binaryExpr } from './operators.ts'
+import { sortKey } from './ordered.ts'
 import { elaborateMatch, elaboratePattern } from './patterns.ts'
 import { callExpr, dotExpr, nameExpr, upperExpr } from './references.ts'
 import { refuseRepeatedNames, refuseRepeats, sourceOf } from './repeats.ts'
+import { named } from './source-names.ts'
 import { conditionalAsMatch } from './sugar.ts'
 import {
   bool,
@@ -135,13 +137,13 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
       refuseRepeats(
         scope,
         expr.fields.map(({ name, value }) => ({
-          name: `the field \`${name.text}\``,
+          name: `the field \`${named(scope, shape.fields, name)?.name ?? name.text}\``,
           span: name.span,
           value: sourceOf(scope, value),
         })),
       )
       const fields = expr.fields.map(field => {
-        const found = shape.fields.find(one => one.name === field.name.text)
+        const found = named(scope, shape.fields, field.name)
         if (!found)
           report(
             scope,
@@ -154,7 +156,7 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
             ),
           )
         return {
-          name: field.name.text,
+          name: found?.name ?? field.name.text,
           value: exprOf(scope, field.value, found?.shape ?? unknown, `\`${field.name.text}\``),
         }
       })
@@ -365,6 +367,6 @@ function generated(
   const source = sourceExpr(scope, gen.source)
   const { scope: inner, slots } = bindElements(scope, gen.names, source.type)
   const where = gen.where && exprOf(inner, gen.where, bool, 'the condition')
-  const by = gen.by.map(one => infer(inner, one))
+  const by = gen.by.map(one => sortKey(inner, infer(inner, one)))
   return { item: item(inner), gen: { slots, source, ...(where && { where }), by } }
 }

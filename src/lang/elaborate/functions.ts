@@ -4,6 +4,7 @@ import { bind, failed, fresh, type MachineScope, report, type Scope } from './co
 import { exprOf } from './expr.ts'
 import { resolveType } from './names.ts'
 import { refuseRepeatedNames } from './repeats.ts'
+import { declaredAs } from './source-names.ts'
 import { elaborateBlock } from './stmt.ts'
 import { show, unknown } from './types.ts'
 
@@ -17,7 +18,7 @@ export function fnShell(scope: Scope, decl: FnDecl, owner: string | undefined): 
   const params = decl.params.map((param, i) => {
     const made = bind(inner, slotName(decl, i), resolveType(scope, param.type))
     inner = made.scope
-    return { ...made.local, name: param.name.text }
+    return declaredAs({ ...made.local, name: param.name.text }, param.name)
   })
   const body = { expr: failed(decl.span) }
   return {
@@ -35,7 +36,7 @@ export function fnShell(scope: Scope, decl: FnDecl, owner: string | undefined): 
 /** The argument of an `inout` parameter has a slot of its own, since the body assigns a variable with the parameter's name. */
 function slotName({ inout, params }: FnDecl, at: number): Ident {
   const { name } = params[at] as Param
-  return inout && at === 0 ? { ...name, text: `${name.text}_in` } : name
+  return inout && at === 0 ? { span: name.span, text: `${name.text}_in` } : name
 }
 
 /** The body of `fn f(inout x: T) { … }` is that of `fn f(x_in: T): T { var x = x_in … return x }`. */

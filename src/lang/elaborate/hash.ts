@@ -1,13 +1,18 @@
 import { createHash } from 'node:crypto'
 import { lex } from '../lexer.ts'
-import type { FileTree, MachineDecl, MonitorDecl } from '../tree.ts'
+import type { FileTree, MachineDecl, MonitorDecl, PartDecl } from '../tree.ts'
 import type { Module, Program } from './context.ts'
 
 /**
- * The hash of a machine and of everything that it can use: its own tokens, and those of the types, messages, signals,
+ * The hash of a machine and of everything that it can use: its own tokens with those of its parts, and those of the types, messages, signals,
  * constants and functions of its module and of all modules that are used from there. Layout and comments do not count.
  */
-export function hashOf(program: Program, module: Module, decl: MachineDecl | MonitorDecl): string {
+export function hashOf(
+  program: Program,
+  module: Module,
+  decl: MachineDecl | MonitorDecl,
+  parts: readonly { readonly module: Module; readonly decl: PartDecl }[],
+): string {
   const hash = createHash('sha256')
   hash.update(module.bare()[module.tree.items.indexOf(decl)] ?? '')
   const seen = new Set<string>()
@@ -22,6 +27,10 @@ export function hashOf(program: Program, module: Module, decl: MachineDecl | Mon
     }
   }
   add(module)
+  for (const part of parts) {
+    hash.update(part.module.bare()[part.module.tree.items.indexOf(part.decl)] ?? '')
+    add(part.module)
+  }
   return hash.digest('hex')
 }
 

@@ -1,10 +1,10 @@
+import type { Span } from '../../core/diagnostic.ts'
 import type { RecordShape, Shape } from '../../core/shape.ts'
 import type { FieldDecl, Ident, MachineDecl, MachinePart, MonitorDecl, OnDecl, RoutineDecl } from '../tree.ts'
-import type { TExpr, TField, THandler, TMachine, TProperty, TRoutine, TStateField, TTimer, Type } from '../typed.ts'
+import type { TExpr, TField, THandler, TMachine, TRoutine, TStateField, TTimer, Type } from '../typed.ts'
 import {
   bind,
   didYouMean,
-  excerpt,
   fresh,
   type MachineScope,
   type Module,
@@ -18,8 +18,10 @@ import { exprOf } from './expr.ts'
 import { bodyOf, fnShell, refuseRecursion } from './functions.ts'
 import { hashOf } from './hash.ts'
 import { recordNamed, resolveType } from './names.ts'
-import { propertyOf } from './property.ts'
-import { firstAt, refuseRepeatedNames, refuseRepeats } from './repeats.ts'
+import { includedBy, membersOf, scopeAt } from './parts.ts'
+import { propertyStub } from './property.ts'
+import { checkSourceNames, firstAt, refuseRepeatedNames, refuseRepeats } from './repeats.ts'
+import { declaredAs, memberName, named } from './source-names.ts'
 import { elaborateBlock } from './stmt.ts'
 import { bool, duration, nodeId, show, unknown } from './types.ts'
 import { phaseType } from './views.ts'
@@ -27,11 +29,17 @@ import { phaseType } from './views.ts'
 type Part<K extends MachinePart['kind']> = Extract<MachinePart, { kind: K }>
 
 /** A machine or a monitor, checked whole: each part, then that every input has one handler in every phase. */
-export function elaborateMachine(program: Program, module: Module, decl: MachineDecl | MonitorDecl): TMachine {
+export function elaborateMachine(program: Program, module: Module, written: MachineDecl | MonitorDecl): TMachine {
+  const included = includedBy({ program, module }, written)
+  const decl = { ...written, parts: membersOf({ program, module }, written) }
   const parts = <K extends MachinePart['kind']>(kind: K): Part<K>[] =>
     decl.parts.filter(part => part.kind === kind) as Part<K>[]
   const phases = parts('phases').flatMap(part => part.names)
+  const members = [...phases, ...decl.parts.flatMap(namesOf)]
+  const configs = parts('config').flatMap(part => part.fields)
   const machine: MachineScope = {
+    members: members.filter(one => one.source !== undefined).map(one => declaredAs({ name: one.text }, one)),
+    settings: configs.map(one => declaredAs({ name: one.name.text }, one.name)),
     ...{
       name: decl.name.text,
       monitor: decl.kind === 'monitor',
@@ -39,13 +47,7 @@ export function elaborateMachine(program: Program, module: Module, decl: Machine
       fields: new Map(),
       timers: new Map(),
     },
-    phase:
-      phases.length > 0
-        ? phaseType(
-            decl.name.text,
-            phases.map(one => one.text),
-          )
-        : undefined,
+    phase: phases.length > 0 ? phaseType(decl) : undefined,
     ...{
       fns: new Map(),
       routines: new Map(),
@@ -57,7 +59,12 @@ export function elaborateMachine(program: Program, module: Module, decl: Machine
     },
   }
   const scope = fresh({ program, module, machine })
-  refuseTwice(scope, [...phases, ...decl.parts.flatMap(namesOf)])
+  const at = ({ span }: { readonly span: Span }): Scope => scopeAt(scope, span)
+  refuseTwice(scope, members)
+  checkSourceNames(
+    scope,
+    configs.map(one => one.name),
+  )
   refuseRepeats(
     scope,
     parts('config').flatMap(part =>
@@ -70,21 +77,21 @@ export function elaborateMachine(program: Program, module: Module, decl: Machine
       if (['config', 'phases', 'durable', 'timer', 'require', 'ignores'].includes(part.kind))
         report(scope, 'MU047', part.span, `a monitor has no \`${part.kind}\``)
   declareFields(scope, machine, decl.parts)
-  const configs = parts('config').flatMap(part => part.fields)
   const timers = declareTimers(scope, machine, parts('timer'))
-  for (const fn of parts('fn')) machine.fns.set(fn.name.text, { decl: fn, fn: fnShell(scope, fn, decl.name.text) })
-  for (const routine of parts('routine')) machine.routines.set(routine.name.text, routineShell(scope, routine))
+  for (const fn of parts('fn'))
+    machine.fns.set(fn.name.text, { decl: fn, fn: { ...fnShell(at(fn), fn, decl.name.text), module: module.name } })
+  for (const routine of parts('routine')) machine.routines.set(routine.name.text, routineShell(at(routine), routine))
   const config = configs.map(field => fieldOf(scope, field, false))
   const state = stateFields(scope, parts('durable'), parts('state'))
-  for (const timer of timers) finishTimer(scope, timer.decl, timer.made)
-  for (const { decl: fn, fn: made } of machine.fns.values()) Object.assign(made, { body: bodyOf(scope, fn, made) })
+  for (const timer of timers) finishTimer(at(timer.decl), timer.decl, timer.made)
+  for (const { decl: fn, fn: made } of machine.fns.values()) Object.assign(made, { body: bodyOf(at(fn), fn, made) })
   for (const routine of parts('routine'))
-    finishRoutine(scope, routine, machine.routines.get(routine.name.text) as TRoutine)
+    finishRoutine(at(routine), routine, machine.routines.get(routine.name.text) as TRoutine)
   refuseRecursion(scope, parts('routine'), machine)
   refuseState(scope, [...state, ...config])
   const handlers = parts('on').flatMap(on =>
     handlerOf(
-      scope,
+      at(on),
       on,
       phases.map(one => one.text),
     ),
@@ -100,10 +107,11 @@ export function elaborateMachine(program: Program, module: Module, decl: Machine
       span: decl.span,
       decl,
     },
-    hash: hashOf(program, module, decl),
+    hash: hashOf(program, module, written, included),
+    included: included.map(part => ({ file: part.module.file, span: part.decl.span })),
     ...{ config, phases: phases.map(one => one.text), state, timers: timers.map(one => one.made) },
     requires: parts('require').map(part => ({
-      condition: exprOf(scope, part.condition, bool),
+      condition: exprOf(at(part), part.condition, bool),
       reason: part.reason,
       span: part.span,
     })),
@@ -120,13 +128,13 @@ export function elaborateMachine(program: Program, module: Module, decl: Machine
       ),
     },
     ...{ sends: [...machine.sends], emits: [...machine.emits], sites: machine.sites },
-    properties: parts('property').map(part => propertyStub(scope, part, decl.name.text)),
+    properties: parts('property').map(part => propertyStub(at(part), part, decl.name.text)),
   }
   warnUnused(scope, machine, decl)
-  return made
+  return declaredAs(made, decl.name)
 }
 
-function namesOf(part: MachinePart): { text: string; span: MachinePart['span'] }[] {
+function namesOf(part: MachinePart): Ident[] {
   if (part.kind === 'config') return []
   if (part.kind === 'durable' || part.kind === 'state') return part.fields.map(field => field.name)
   return part.kind === 'fn' || part.kind === 'routine' || part.kind === 'timer' ? [part.name] : []
@@ -139,13 +147,14 @@ function boundBy(part: MachinePart): readonly Ident[] {
   return [...part.binds.map(one => one.name), part.whole, part.from, part.at].filter(one => one !== undefined)
 }
 
-function refuseTwice(scope: Scope, names: readonly { text: string; span: MachinePart['span'] }[]): void {
+function refuseTwice(scope: Scope, names: readonly Ident[]): void {
+  checkSourceNames(scope, names)
   const seen = new Map<string, string>()
   for (const name of names) {
     const first = seen.get(name.text)
     if (first) report(scope, 'MU021', name.span, `\`${name.text}\` is declared twice in this machine`, first)
-    if (['self', 'phase', 'config', 'armed', 'left', 'start', 'crash'].includes(name.text))
-      report(scope, 'MU021', name.span, `\`${name.text}\` is reserved`)
+    for (const word of ['self', 'phase', 'config', 'armed', 'left', 'start', 'crash'])
+      if (word === name.text || word === name.source) report(scope, 'MU021', name.span, `\`${word}\` is reserved`)
     if (!first) seen.set(name.text, firstAt(scope.module.file, name.span))
   }
 }
@@ -159,14 +168,17 @@ function declareFields(scope: Scope, machine: MachineScope, parts: readonly Mach
           ? machine.fields
           : undefined
     if (into && 'fields' in part)
-      for (const field of part.fields) into.set(field.name.text, resolveType(scope, field.type))
+      for (const field of part.fields) into.set(field.name.text, resolveType(scopeAt(scope, field.span), field.type))
   }
 }
 
 function fieldOf(scope: Scope, field: FieldDecl, state: boolean): TField {
   const shape = ((state ? scope.machine?.fields : scope.machine?.config)?.get(field.name.text) ?? unknown) as Shape
-  const initial = field.initial && exprOf(scope, field.initial, shape, `\`${field.name.text}\``)
-  return { name: field.name.text, shape, doc: field.doc, span: field.span, ...(initial && { initial }) }
+  const initial = field.initial && exprOf(scopeAt(scope, field.span), field.initial, shape, `\`${field.name.text}\``)
+  return declaredAs(
+    { name: field.name.text, shape, doc: field.doc, span: field.span, ...(initial && { initial }) },
+    field.name,
+  )
 }
 
 function stateFields(
@@ -178,11 +190,11 @@ function stateFields(
     const made = fieldOf(scope, field, true)
     if (!made.initial) report(scope, 'MU048', field.span, `\`${field.name.text}\` needs an initial value`)
     const initial = made.initial ?? ({ kind: 'literal', value: false, type: unknown, span: field.span } as TExpr)
-    return { ...made, initial, durable: isDurable, ...(phases.length > 0 && { phases }) }
+    return declaredAs({ ...made, initial, durable: isDurable, ...(phases.length > 0 && { phases }) }, field.name)
   }
   const known = scope.machine?.phase?.cases.map(one => one.name) ?? []
   for (const name of state.flatMap(part => part.phases))
-    if (!known.includes(name.text))
+    if (!known.includes(memberName(scope, name)))
       report(scope, 'MU045', name.span, `there is no phase \`${name.text}\``, didYouMean(name.text, known))
   return [
     ...durable.flatMap(part => part.fields.map(field => make(field, true, []))),
@@ -191,7 +203,7 @@ function stateFields(
         make(
           field,
           false,
-          part.phases.map(one => one.text),
+          part.phases.map(one => memberName(scopeAt(scope, one.span), one)),
         ),
       ),
     ),
@@ -204,8 +216,13 @@ function declareTimers(
   parts: readonly Part<'timer'>[],
 ): { decl: Part<'timer'>; made: TTimer }[] {
   return parts.map(decl => {
-    const fields = decl.params.map(param => ({ name: param.name.text, shape: resolveType(scope, param.type) as Shape }))
-    const shape: RecordShape = { kind: 'record', name: decl.name.text, tag: true, fields }
+    const fields = decl.params.map(param =>
+      declaredAs(
+        { name: param.name.text, shape: resolveType(scopeAt(scope, decl.span), param.type) as Shape },
+        param.name,
+      ),
+    )
+    const shape: RecordShape = declaredAs({ kind: 'record', name: decl.name.text, tag: true, fields }, decl.name)
     const zero: TExpr = { kind: 'literal', value: 0, type: duration, span: decl.span }
     const made: TTimer = { shape, params: [], least: zero, most: zero, doc: decl.doc, span: decl.span }
     machine.timers.set(decl.name.text, made)
@@ -223,7 +240,7 @@ function routineShell(scope: Scope, decl: RoutineDecl): TRoutine {
   const params = decl.params.map(param => {
     const made = bind(inner, param.name, resolveType(scope, param.type))
     inner = made.scope
-    return made.local
+    return declaredAs(made.local, param.name)
   })
   const result = decl.result && resolveType(scope, decl.result)
   return { name: decl.name.text, doc: decl.doc, span: decl.span, params, result, body: [] }
@@ -246,9 +263,9 @@ function finishRoutine(scope: Scope, decl: RoutineDecl, made: TRoutine): void {
 
 function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandler[] {
   const machine = scope.machine as MachineScope
-  const name = on.input.text
+  const name = /^[A-Z]/.test(on.input.text) ? on.input.text : memberName(scope, on.input)
   for (const phase of on.phases)
-    if (!phases.includes(phase.text))
+    if (!phases.includes(memberName(scope, phase)))
       report(scope, 'MU045', phase.span, `there is no phase \`${phase.text}\``, didYouMean(phase.text, phases))
   const timer = machine.timers.get(name)
   const record = timer ? undefined : recordNamed(scope.module, name)
@@ -286,7 +303,7 @@ function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandle
     return made.local
   }
   const binds = on.binds.map(one => {
-    const field = shape?.fields.find(f => f.name === one.field.text)
+    const field = named(scope, shape?.fields ?? [], one.field)
     if (!field)
       report(
         scope,
@@ -295,12 +312,13 @@ function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandle
         `\`${name}\` has no \`${one.field.text}\``,
         didYouMean(one.field.text, shape?.fields.map(f => f.name) ?? []),
       )
-    return { field: one.field.text, slot: add(one.name, field?.shape ?? unknown) }
+    return { field: field?.name ?? one.field.text, slot: add(one.name, field?.shape ?? unknown) }
   })
   const whole = on.whole && add(on.whole, shape ?? unknown)
   const from = on.from && add(on.from, nodeId)
   const at = on.at && add(on.at, nodeId)
-  const covered = on.phases.length > 0 ? phases.filter(one => on.phases.some(phase => phase.text === one)) : phases
+  const covered =
+    on.phases.length > 0 ? phases.filter(one => on.phases.some(phase => memberName(scope, phase) === one)) : phases
   if (on.awaited && input !== 'message')
     report(scope, 'MU049', on.awaited.span, 'only a message can wait in flight', 'guard other inputs with `when`')
   const reason = 'await: the message stays in flight'
@@ -321,52 +339,6 @@ function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandle
       body,
     },
   ]
-}
-
-/** Its condition is elaborated with the model that uses the monitor; here only its place is kept. */
-function propertyStub(scope: Scope, part: Part<'property'>, monitor: string): TProperty {
-  const inner: Scope = {
-    ...scope,
-    model: {
-      groups: new Map(),
-      common: [],
-      machinesOfNode: () => undefined,
-      machine: () => undefined,
-      monitors: new Map(),
-    },
-  }
-  const { condition, goal, each, ...rest } = propertyOf(inner, part)
-  return {
-    ...rest,
-    monitor,
-    // Checkpoints know a property by its text.
-    ...(!each && { text: excerpt(scope.module, part.condition.span) }),
-    condition: seenFromOutside(condition, monitor),
-    ...(goal && { goal: seenFromOutside(goal, monitor) }),
-    ...(each && { each: each.map(range => ({ ...range, source: seenFromOutside(range.source, monitor) })) }),
-  }
-}
-
-/** A monitor's property is judged with the model's: its own fields are then those of one monitor among others. */
-function seenFromOutside(expr: TExpr, monitor: string): TExpr {
-  const kept = ['type', 'targetType', 'result', 'span', 'shape']
-  // The monitor's functions are copied too, as functions without an owner; they may call themselves.
-  const copies = new Map<object, object>()
-  const visit = (part: unknown): unknown => {
-    if (part === null || typeof part !== 'object') return part
-    if (Array.isArray(part)) return part.map(visit)
-    const one = part as TExpr
-    if (one.kind === 'literal' || ('owner' in part && part.owner !== monitor)) return part
-    if (one.kind === 'field' && 'span' in part) return { ...one, kind: 'monitorField', monitor }
-    const known = copies.get(part)
-    if (known) return known
-    const copy: Record<string, unknown> = {}
-    copies.set(part, copy)
-    for (const [name, value] of Object.entries(part)) copy[name] = kept.includes(name) ? value : visit(value)
-    if ('owner' in copy) copy.owner = undefined
-    return copy
-  }
-  return visit(expr) as TExpr
 }
 
 /** Defaults and initial values are computed before there is a state, also those that a function computes. */

@@ -1,5 +1,5 @@
 import { assertsOf } from '../asserts.ts'
-import type { Config, ModelDecl, ModelPart, StackDecl } from '../tree.ts'
+import type { Config, Ident, ModelDecl, ModelPart, StackDecl } from '../tree.ts'
 import {
   fairKinds,
   type TExpr,
@@ -26,8 +26,9 @@ import { type Group, groupsOf } from './groups.ts'
 import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
-import { refuseRepeatedNames } from './repeats.ts'
+import { firstAt, refuseRepeatedNames } from './repeats.ts'
 import { refuseLeft, warnNamesakes } from './sense.ts'
+import { named } from './source-names.ts'
 import { bool, unknown } from './types.ts'
 import { type Placed, scopeOf, worldOf } from './world.ts'
 
@@ -279,6 +280,9 @@ function configsOf(
   span: Config['span'],
 ): TGroup['configs'] {
   const made = new Map<string, { name: string; value: TExpr }[]>(stack.machines.map(one => [one.name, []]))
+  // `refuseRepeatedSettings` compares names as written, so it misses a setting that one block gives under both its names.
+  const spelt = new Map<string, Ident & { readonly block: unknown }>()
+  let block: unknown
   const set = (
     scope: Scope,
     machine: TMachine,
@@ -287,7 +291,19 @@ function configsOf(
       readonly value: Extract<Config, { kind: 'setting' }>['value']
     },
   ) => {
-    const field = machine.config.find(one => one.name === setting.name.text)
+    const field = named(scope, machine.config, setting.name)
+    const name = field?.name ?? setting.name.text
+    const id = `${machine.name} ${name}`
+    const before = spelt.get(id)
+    if (before && before.block === block && before.text !== setting.name.text)
+      report(
+        scope,
+        'MU086',
+        setting.name.span,
+        `the setting \`${name}\` is given twice`,
+        firstAt(scope.module.file, before.span),
+      )
+    spelt.set(id, { ...setting.name, block })
     if (!field)
       report(
         scope,
@@ -301,11 +317,13 @@ function configsOf(
       )
     const value = exprOf(scope, setting.value, field?.shape ?? unknown, `\`${setting.name.text}\``)
     const of = made.get(machine.name) ?? []
-    made.set(machine.name, [...of.filter(one => one.name !== setting.name.text), { name: setting.name.text, value }])
+    made.set(machine.name, [...of.filter(one => one.name !== name), { name, value }])
   }
   // A stack that is not there was reported.
   for (const { part: config, module } of stack.machines.length > 0 ? configs : []) {
     const scope = { ...group, module }
+    block =
+      module.tree.items.find(({ span }) => span.start <= config.span.start && config.span.end <= span.end) ?? config
     const [only, second] = stack.machines
     if (config.kind === 'setting') {
       if (only && !second) set(scope, only, config)

@@ -2,6 +2,7 @@ import type { BinaryOp, Expr } from '../tree.ts'
 import type { TExpr, TOp, Type } from '../typed.ts'
 import { failed, report, type Scope } from './context.ts'
 import { alike, exprOf, infer } from './expr.ts'
+import { ranked } from './ordered.ts'
 import { bool, duration, float32, int, isOrdered, isUnknown, join, nodeId, setOf, show, unknown } from './types.ts'
 
 type Binary = Extract<Expr, { kind: 'binary' }>
@@ -31,14 +32,14 @@ export function binaryExpr(scope: Scope, expr: Binary, wanted?: Type): TExpr {
     case '<=':
     case '>':
     case '>=': {
-      const [a, b] = alike(scope, left, right)
+      const [a, b] = alike(scope, left, right).map(ranked) as [TExpr, TExpr]
       if (!isOrdered(a.type))
         report(
           scope,
           'MU031',
           span,
           `${show(a.type)} has no order`,
-          'ints, durations, texts, nodes and floats have one',
+          'ints, durations, texts, nodes, floats and the variants of an `ordered type` have one',
         )
       return make(({ '<': 'lt', '<=': 'le', '>': 'gt', '>=': 'ge' } as const)[op], a, b, bool)
     }

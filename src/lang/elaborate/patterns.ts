@@ -4,6 +4,7 @@ import type { TArm, TExpr, TPattern, Type } from '../typed.ts'
 import { bind, didYouMean, report, type Scope, warn } from './context.ts'
 import { exprOf, infer } from './expr.ts'
 import { firstAt, refuseRepeatedNames } from './repeats.ts'
+import { named } from './source-names.ts'
 import { bool, isUnknown, join, show, unknown } from './types.ts'
 
 /** A pattern against a type, and the scope with what it binds. */
@@ -60,7 +61,7 @@ function casePattern(
     if (!isUnknown(type)) report(scope, 'MU038', pattern.span, `\`${name}\` cannot match ${show(type)}`)
     return { pattern: { kind: 'any' }, scope }
   }
-  const found = type.cases.find(one => one.name === name)
+  const found = named(scope, type.cases, pattern.name)
   if (!found) {
     report(
       scope,
@@ -82,7 +83,7 @@ function casePattern(
       `\`${name}\` has ${found.fields.length} field${found.fields.length === 1 ? '' : 's'}`,
       'use `_` for those that do not matter',
     )
-  if (isPlain(type)) return { pattern: { kind: 'value', value: name }, scope }
+  if (isPlain(type)) return { pattern: { kind: 'value', value: found.name }, scope }
   let inner = scope
   const fields = found.fields.map((field, i) => {
     const sub = pattern.fields[i]
@@ -91,7 +92,7 @@ function casePattern(
     inner = made.scope
     return made.pattern
   })
-  return { pattern: { kind: 'case', name, shape: type, fields }, scope: inner }
+  return { pattern: { kind: 'case', name: found.name, shape: type, fields }, scope: inner }
 }
 
 export function elaborateMatch(scope: Scope, expr: Extract<Expr, { kind: 'match' }>, wanted?: Type): TExpr {

@@ -51,3 +51,49 @@ function outOfReach(scope: Scope, { name, condition }: PropertyDecl): Map<string
   const hint = `a quantifier ends at \`~>\`; write \`leadsTo ${name.text} ${forText(scope, ranges)}: … ~> …\``
   return new Map(ranges.flatMap(range => range.names.map(one => [one.text, hint])))
 }
+
+/** Its condition is elaborated with the model that uses the monitor; here only its place is kept. */
+export function propertyStub(scope: Scope, part: PropertyDecl, monitor: string): TProperty {
+  const inner: Scope = {
+    ...scope,
+    model: {
+      groups: new Map(),
+      common: [],
+      machinesOfNode: () => undefined,
+      machine: () => undefined,
+      monitors: new Map(),
+    },
+  }
+  const { condition, goal, each, ...rest } = propertyOf(inner, part)
+  return {
+    ...rest,
+    monitor,
+    // Checkpoints know a property by its text.
+    ...(!each && { text: excerpt(scope.module, part.condition.span) }),
+    condition: seenFromOutside(condition, monitor),
+    ...(goal && { goal: seenFromOutside(goal, monitor) }),
+    ...(each && { each: each.map(range => ({ ...range, source: seenFromOutside(range.source, monitor) })) }),
+  }
+}
+
+/** A monitor's property is judged with the model's: its own fields are then those of one monitor among others. */
+function seenFromOutside(expr: TExpr, monitor: string): TExpr {
+  const kept = ['type', 'targetType', 'result', 'span', 'shape']
+  // The monitor's functions are copied too, as functions without an owner; they may call themselves.
+  const copies = new Map<object, object>()
+  const visit = (part: unknown): unknown => {
+    if (part === null || typeof part !== 'object') return part
+    if (Array.isArray(part)) return part.map(visit)
+    const one = part as TExpr
+    if (one.kind === 'literal' || ('owner' in part && part.owner !== monitor)) return part
+    if (one.kind === 'field' && 'span' in part) return { ...one, kind: 'monitorField', monitor }
+    const known = copies.get(part)
+    if (known) return known
+    const copy: Record<string, unknown> = {}
+    copies.set(part, copy)
+    for (const [name, value] of Object.entries(part)) copy[name] = kept.includes(name) ? value : visit(value)
+    if ('owner' in copy) copy.owner = undefined
+    return copy
+  }
+  return visit(expr) as TExpr
+}

@@ -1,7 +1,7 @@
 import type { EnumShape, RecordShape } from '../../core/shape.ts'
 import { foreignFunction, foreignValue } from '../hints/names.ts'
 import type { Arg, Expr, Ident } from '../tree.ts'
-import type { TExpr, TTimer, Type } from '../typed.ts'
+import type { Slot, TExpr, TMachine, TTimer, Type } from '../typed.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { didYouMean, failed, nameHint, report, type Scope } from './context.ts'
 import { exprOf, infer } from './expr.ts'
@@ -9,6 +9,7 @@ import { fieldsHint, monitorHint, placeHint } from './hints.ts'
 import { inFlightExpr } from './in-flight.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
+import { declaredAs, isNamed, memberName, named, sourceNameOf } from './source-names.ts'
 import { bool, duration, fits, isUnknown, nodeId, optionOf, show, unknown } from './types.ts'
 import { dotOfView, groupNamed, viewWords } from './views.ts'
 
@@ -22,17 +23,18 @@ export function nameExpr(scope: Scope, name: Ident): TExpr {
     return { kind: 'local', slot: local.slot, type: local.type, span }
   }
   const machine = scope.machine
-  const field = machine?.fields.get(name.text)
+  const variable = memberName(scope, name)
+  const field = machine?.fields.get(variable)
   if (field) {
-    machine?.read.add(name.text)
-    return { kind: 'field', name: name.text, type: field, span }
+    machine?.read.add(variable)
+    return { kind: 'field', name: variable, type: field, span }
   }
   if (name.text === 'self' && machine && !machine.monitor) return { kind: 'self', type: nodeId, span }
   if (name.text === 'phase' && machine?.phase) return { kind: 'phase', type: machine.phase, span }
   const constant = scope.module.consts.get(name.text)
   if (constant) {
     scope.module.used.add(name.text)
-    return { kind: 'const', module: constant.module, name: name.text, type: constant.type, span }
+    return { kind: 'const', module: constant.module, name: constant.name, type: constant.type, span }
   }
   const group = scope.model && groupNamed(scope, name)
   if (group) return group
@@ -85,12 +87,12 @@ export function upperExpr(scope: Scope, name: Ident, args: readonly Arg[], span:
   }
   const shape = caseNamed(scope, name, wanted)
   if (shape) {
-    const found = shape.cases.find(one => one.name === name.text)
+    const found = named(scope, shape.cases, name)
     const fields = argsInOrder(scope, name, found?.fields ?? [], args, span)
-    return { kind: 'case', shape, name: name.text, fields, type: shape, span }
+    return { kind: 'case', shape, name: found?.name ?? name.text, fields, type: shape, span }
   }
   const record = recordNamed(scope.module, name.text)
-  if (record) return recordExpr(scope, name, record.shape, args, span)
+  if (record) return recordExpr(scope, name, named(scope, [record.shape], name) ?? record.shape, args, span)
   const foreign =
     args.length > 0
       ? foreignFunction(name.text)
@@ -128,16 +130,24 @@ function recordExpr(scope: Scope, name: Ident, shape: RecordShape, args: readonl
 /** The enum that a case belongs to: the wanted one first, else the only visible one that has it. */
 export function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefined {
   const target = wanted?.kind === 'option' ? wanted.of : wanted
-  if (target?.kind === 'enum' && target.cases.some(one => one.name === name.text)) return target
+  if (target?.kind === 'enum' && target.cases.some(one => isNamed(one, name.text))) return target
   if (recordNamed(scope.module, name.text)) return undefined
   const found = [...scope.module.visible].flatMap(([key, one]) => {
-    const has = one.kind === 'type' && one.shape.kind === 'enum' && one.shape.cases.some(c => c.name === name.text)
+    const has = one.kind === 'type' && one.shape.kind === 'enum' && one.shape.cases.some(c => isNamed(c, name.text))
     if (has) scope.module.used.add(key)
     return has && one.kind === 'type' && one.shape.kind === 'enum' ? [one.shape] : []
   })
+  // A new source name in the library must not make a released name ambiguous.
+  const [exact, another] = found.filter(one => one.cases.some(c => c.name === name.text))
+  if (exact && !another) return exact
   if (found.length > 1)
     report(scope, 'MU025', name.span, `\`${name.text}\` is a case of ${found.map(show).join(' and ')}`)
   return found[0]
+}
+
+/** Parameters as `argsInOrder` takes them. */
+export function asFields(params: readonly Slot[]): { readonly name: string; readonly shape: Type }[] {
+  return params.map(one => declaredAs({ name: one.name, shape: one.type }, { source: sourceNameOf(one) }))
 }
 
 /** Arguments by place first, then by name; each field once. */
@@ -150,7 +160,7 @@ export function argsInOrder(
 ): TExpr[] {
   const given = new Map<string, TExpr>()
   for (const [i, arg] of args.entries()) {
-    const field = arg.kind === 'arg' ? fields[i] : fields.find(one => one.name === arg.name.text)
+    const field = arg.kind === 'arg' ? fields[i] : named(scope, fields, arg.name)
     const first = field && given.get(field.name)
     if (!field) {
       if (arg.kind === 'arg')
@@ -198,11 +208,10 @@ function refuseLeftOf(scope: Scope, timer: TTimer, span: Expr['span']): void {
 
 export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): TExpr {
   const { name, args, span } = expr
-  const timer = scope.machine?.timers.get(
-    (args[0]?.value.kind === 'name' || args[0]?.value.kind === 'call' ? args[0].value.name.text : '') ?? '',
-  )
+  const inner = name.text === 'armed' || name.text === 'left' ? args[0]?.value : undefined
+  const timer =
+    (inner?.kind === 'name' || inner?.kind === 'call') && scope.machine?.timers.get(memberName(scope, inner.name))
   if ((name.text === 'armed' || name.text === 'left') && timer && args.length === 1) {
-    const inner = args[0]?.value
     const params = argsInOrder(scope, name, timer.shape.fields, inner?.kind === 'call' ? inner.args : [], span)
     if (name.text === 'left') refuseLeftOf(scope, timer, span)
     return { kind: name.text, timer: timer.shape, args: params, type: name.text === 'armed' ? bool : duration, span }
@@ -211,7 +220,7 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
   if (found) {
     if (scope.machine?.fns.has(name.text)) scope.machine.read.add(`${name.text}()`)
     else scope.module.used.add(name.text)
-    const params = found.fn.params.map(one => ({ name: one.name, shape: one.type }))
+    const params = asFields(found.fn.params)
     return {
       kind: 'call',
       fn: found.fn,
@@ -272,10 +281,16 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
   return failed(span)
 }
 
+function monitorNamed(scope: Scope, name: Ident): TMachine | undefined {
+  const text = scope.module.spellings.get(name.text) ?? name.text
+  return named(scope, [...(scope.model?.monitors.values() ?? [])], { ...name, text, source: name.text })
+}
+
 export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TExpr {
   const { name, span } = expr
   if (expr.base.kind === 'name' && expr.base.name.text === 'config' && scope.machine && !scope.locals.has('config')) {
-    const type = scope.machine.config.get(name.text)
+    const setting = named(scope, scope.machine.settings, name)?.name ?? name.text
+    const type = scope.machine.config.get(setting)
     if (!type)
       report(
         scope,
@@ -284,12 +299,12 @@ export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TEx
         `the configuration has no \`${name.text}\``,
         didYouMean(name.text, scope.machine.config.keys()),
       )
-    else scope.machine.read.add(`config.${name.text}`)
-    return type ? { kind: 'config', name: name.text, type, span } : failed(span)
+    else scope.machine.read.add(`config.${setting}`)
+    return type ? { kind: 'config', name: setting, type, span } : failed(span)
   }
-  const monitor = expr.base.kind === 'upper' ? scope.model?.monitors.get(expr.base.name.text) : undefined
+  const monitor = expr.base.kind === 'upper' ? monitorNamed(scope, expr.base.name) : undefined
   if (monitor) {
-    const field = monitor.state.find(one => one.name === name.text)
+    const field = named(scope, monitor.state, name)
     if (!field)
       report(
         scope,
@@ -302,7 +317,7 @@ export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TEx
         ),
       )
     return field
-      ? { kind: 'monitorField', monitor: monitor.name, name: name.text, type: field.shape, span }
+      ? { kind: 'monitorField', monitor: monitor.name, name: field.name, type: field.shape, span }
       : failed(span)
   }
   const base =
@@ -310,8 +325,8 @@ export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TEx
   if (base.type.kind === 'view' || (scope.model && !scope.configuring && expr.base.kind === 'number'))
     return dotOfView(scope, base, name, span)
   if (base.type.kind === 'record') {
-    const field = base.type.fields.find(one => one.name === name.text)
-    if (field) return { kind: 'get', base, name: name.text, type: field.shape, span }
+    const field = named(scope, base.type.fields, name)
+    if (field) return { kind: 'get', base, name: field.name, type: field.shape, span }
     report(
       scope,
       'MU033',

@@ -14,7 +14,7 @@ export interface Given {
 }
 
 /** The hint that gives the other position of a repetition. */
-export function firstAt(file: string, { line, column }: Span): string {
+export function firstAt(around: string, { line, column, file = around }: Span): string {
   return `the first is at ${file}:${line}:${column}`
 }
 
@@ -36,10 +36,35 @@ export function refuseRepeats(where: Where, all: readonly Given[]): void {
 
 /** Of names that one header or pattern binds, the second would hide the first. */
 export function refuseRepeatedNames(where: Where, names: readonly Ident[]): void {
+  checkSourceNames(where, names)
   refuseRepeats(
     where,
     names.filter(({ text }) => text !== '_').map(({ text, span }) => ({ name: `the name \`${text}\``, span })),
   )
+}
+
+/** Checks the `as "…"` among declarations of one scope: each name, source or serialised, must mean one of them. */
+export function checkSourceNames(where: Where, names: readonly Ident[]): void {
+  for (const name of names) {
+    const { text, source, span } = name
+    if (source === undefined) continue
+    const [form, letter] = /^[A-Z]/.test(source)
+      ? [/^[A-Z][A-Za-z\d]*$/, 'a capital']
+      : [/^[a-z][A-Za-z\d]*$/, 'a small']
+    if (!form.test(text) || text === source)
+      report(
+        where,
+        'MU021',
+        span,
+        `${JSON.stringify(text)} cannot be the serialised name of \`${source}\``,
+        `write another name that begins with ${letter} letter`,
+      )
+    const other = names.find(one => one !== name && (one.text === source || one.source === source))
+    if (other) {
+      const { file = where.module.file, line, column } = other.span
+      report(where, 'MU021', span, `\`${source}\` is declared twice`, `the other is at ${file}:${line}:${column}`)
+    }
+  }
 }
 
 /** A setting without a machine's name means that the stack has only one. */

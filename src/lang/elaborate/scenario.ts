@@ -1,12 +1,13 @@
-import type { Config, ScenarioDecl } from '../tree.ts'
+import type { Config, Ident, ScenarioDecl } from '../tree.ts'
 import type { TAct, TGroup, TModel, TScenario } from '../typed.ts'
-import { didYouMean, excerpt, type Module, nameHint, type Program, report, warn } from './context.ts'
+import { didYouMean, excerpt, type Module, nameHint, type Program, report, type Scope, warn } from './context.ts'
 import { exprOf } from './expr.ts'
 import { elaborateModel, modelScope } from './model.ts'
 import { recordNamed } from './names.ts'
 import { argsInOrder } from './references.ts'
 import { refuseRepeatedSettings } from './repeats.ts'
 import { refuseTwoSides } from './schedule.ts'
+import { isNamed, named } from './source-names.ts'
 import { bool } from './types.ts'
 import { scopeOf } from './world.ts'
 
@@ -53,7 +54,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
           model.groups
             .flatMap(group => group.stack.machines)
             .flatMap(one => [...one.sends])
-            .find(one => one.name === act.message.text)
+            .find(one => named(scope, [one], act.message))
         if (!found)
           report(
             scope,
@@ -75,7 +76,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
           : []
       }
       case 'run': {
-        const found = recordNamed(module, act.signal.text) ?? heard(model, act.signal.text)
+        const found = recordNamed(module, act.signal.text) ?? heard(inner, model, act.signal)
         if (!found)
           report(
             scope,
@@ -99,8 +100,8 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
       case 'fire': {
         const machines =
           model.groups.find(group => act.at >= group.first && act.at < group.first + group.count)?.stack.machines ?? []
-        const machine = machines.find(one => one.timers.some(timer => timer.shape.name === act.timer.name.text))
-        const timer = machine?.timers.find(one => one.shape.name === act.timer.name.text)
+        const machine = machines.find(one => one.timers.some(timer => isNamed(timer.shape, act.timer.name.text)))
+        const timer = machine?.timers.find(one => named(inner, [one.shape], act.timer.name))
         if (!machine || !timer)
           report(
             scope,
@@ -152,11 +153,11 @@ function inputsOf(model: TModel, input: 'message' | 'signal' | 'timer'): string[
   return handlers.flatMap(one => (one.input === input && one.shape ? [one.shape.name] : []))
 }
 
-function heard(model: TModel, name: string) {
+function heard(scope: Scope, model: TModel, name: Ident) {
   const shape = model.groups
     .flatMap(group => group.stack.machines)
     .flatMap(one => one.handlers.flatMap(h => (h.input === 'signal' && h.shape ? [h.shape] : [])))
-    .find(one => one.name === name)
+    .find(one => named(scope, [one], name))
   return shape && { shape }
 }
 

@@ -7,7 +7,8 @@ import { bindElements, exprOf, infer, sourceExpr } from './expr.ts'
 import { writeHint } from './hints.ts'
 import { resolveType } from './names.ts'
 import { elaboratePattern, exhaustive } from './patterns.ts'
-import { argsInOrder } from './references.ts'
+import { argsInOrder, asFields } from './references.ts'
+import { memberName, named } from './source-names.ts'
 import { callAsAssignment, ifAsMatch, withBoundGuards } from './sugar.ts'
 import { bool, duration, fits, int, isUnknown, nodeId, setOf, show, unknown } from './types.ts'
 
@@ -201,7 +202,8 @@ function effect(scope: Scope, stmt: EffectStmt, site: SiteOf): TStmt {
     }
     case 'become': {
       const known = machine?.phase?.cases.map(one => one.name) ?? []
-      if (!known.includes(stmt.phase.text))
+      const phase = memberName(scope, stmt.phase)
+      if (!known.includes(phase))
         report(
           scope,
           'MU045',
@@ -209,8 +211,8 @@ function effect(scope: Scope, stmt: EffectStmt, site: SiteOf): TStmt {
           `there is no phase \`${stmt.phase.text}\``,
           didYouMean(stmt.phase.text, known),
         )
-      machine?.written.add(stmt.phase.text)
-      return { kind: 'become', phase: stmt.phase.text, site: site('assign', stmt, { field: 'phase' }), span }
+      machine?.written.add(phase)
+      return { kind: 'become', phase, site: site('assign', stmt, { field: 'phase' }), span }
     }
     case 'assert': {
       if (!machine?.monitor)
@@ -258,7 +260,7 @@ function routineCall(
   if (!routine) return undefined
   if (!scope.effects) report(scope, 'MU042', span, 'a function is pure: it calls no routine')
   scope.machine?.read.add(`${name.text}()`)
-  const params = routine.params.map(one => ({ name: one.name, shape: one.type }))
+  const params = asFields(routine.params)
   return {
     kind: 'routineCall',
     routine,
@@ -269,9 +271,9 @@ function routineCall(
 }
 
 function timerOf(scope: Scope, ref: TimerRef): { timer: TTimer; args: TExpr[] } {
-  const timer = scope.machine?.timers.get(ref.name.text)
+  const timer = scope.machine?.timers.get(memberName(scope, ref.name))
   if (timer) {
-    scope.machine?.written.add(`timer ${ref.name.text}`)
+    scope.machine?.written.add(`timer ${timer.shape.name}`)
     return { timer, args: argsInOrder(scope, ref.name, timer.shape.fields, ref.args, ref.span) }
   }
   report(
@@ -298,7 +300,8 @@ function timerOf(scope: Scope, ref: TimerRef): { timer: TTimer; args: TExpr[] } 
 function assign(scope: Scope, stmt: Extract<Stmt, { kind: 'assign' }>, site: SiteOf): TStmt {
   const { place, span } = stmt
   const local = scope.locals.get(place.name.text)
-  const field = local ? undefined : scope.machine?.fields.get(place.name.text)
+  const variable = local ? local.name : memberName(scope, place.name)
+  const field = local ? undefined : scope.machine?.fields.get(variable)
   if (local && !local.mutable)
     report(
       scope,
@@ -320,12 +323,12 @@ function assign(scope: Scope, stmt: Extract<Stmt, { kind: 'assign' }>, site: Sit
   }
   if (field && !scope.effects)
     report(scope, 'MU042', span, 'a function is pure: it writes no state', 'make it a routine')
-  if (field) scope.machine?.written.add(place.name.text)
+  if (field) scope.machine?.written.add(variable)
   const type = local?.type ?? field ?? unknown
   const { path, type: end } = pathOf(scope, place, type)
   const value = rightSide(scope, stmt.value, end)
-  const number = field ? site('assign', stmt, { field: place.name.text }) : undefined
-  const target = local ? { slot: local.slot } : { field: place.name.text }
+  const number = field ? site('assign', stmt, { field: variable }) : undefined
+  const target = local ? { slot: local.slot } : { field: variable }
   return { kind: 'assign', site: number, target, targetType: type, path, value, span }
 }
 
@@ -334,7 +337,7 @@ function pathOf(scope: Scope, place: Place, start: Type): { path: TPathStep[]; t
   const path: TPathStep[] = []
   for (const step of place.path) {
     if (step.kind === 'field') {
-      const found = type.kind === 'record' ? type.fields.find(one => one.name === step.name.text) : undefined
+      const found = type.kind === 'record' ? named(scope, type.fields, step.name) : undefined
       if (!found && !isUnknown(type))
         report(
           scope,
@@ -348,7 +351,7 @@ function pathOf(scope: Scope, place: Place, start: Type): { path: TPathStep[]; t
               )
             : undefined,
         )
-      if (type.kind === 'record') path.push({ kind: 'field', name: step.name.text, shape: type })
+      if (type.kind === 'record') path.push({ kind: 'field', name: found?.name ?? step.name.text, shape: type })
       type = found?.shape ?? unknown
     } else {
       const isMap = type.kind === 'map'

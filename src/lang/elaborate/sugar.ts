@@ -57,7 +57,9 @@ export function callAsAssignment(
   { name, args, span }: Of<Stmt, 'callStmt'>,
   { params }: FnDecl,
 ): Of<Stmt, 'assign'> | undefined {
-  const named = args.find(one => one.kind === 'namedArg' && one.name.text === params[0]?.name.text)
+  const named = args.find(
+    one => one.kind === 'namedArg' && [params[0]?.name.text, params[0]?.name.source].includes(one.name.text),
+  )
   const argument = named ?? (args[0]?.kind === 'arg' ? args[0] : undefined)
   const place = argument && placeOf(argument.value)
   return place && { kind: 'assign', place, value: { kind: 'call', name, args, span }, span }

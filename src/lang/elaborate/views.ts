@@ -2,6 +2,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { Expr, Ident } from '../tree.ts'
 import type { TExpr, TMachine, Type } from '../typed.ts'
 import { didYouMean, failed, report, type Scope } from './context.ts'
+import { declaredAs, isNamed, named, sourceNameOf } from './source-names.ts'
 import { bool, listOf, nodeId, setOf, show } from './types.ts'
 
 /** What a property may speak of beside its own names. */
@@ -35,7 +36,7 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
   // A machine that is named may have a field of the same name as what every node has.
   const [only] = machines
   const own = base.type.named && only !== undefined && ofEveryNode.includes(name.text)
-  const field = own ? partOf(scope, only, base, name.text, span) : undefined
+  const field = own ? partOf(scope, only, base, name, span) : undefined
   if (field) return field
   if (name.text === 'id') return { kind: 'viewId', base, type: nodeId, span }
   if (name.text === 'up') return { kind: 'viewUp', base, type: bool, span }
@@ -46,8 +47,14 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
     report(scope, 'MU033', name.span, `this node has no machine \`${name.text}\``, didYouMean(name.text, machines))
     return failed(span)
   }
+  // A new source name in the library must not make a released name ambiguous.
+  const exact = machines.filter(one => scope.program.machines.get(one)?.state.some(field => field.name === name.text))
+  const isShadowed = (machine: string): boolean =>
+    exact.length > 0 &&
+    !exact.includes(machine) &&
+    !!scope.program.machines.get(machine)?.state.some(field => isNamed(field, name.text))
   const found = machines.flatMap(machine => {
-    const made = partOf(scope, machine, base, name.text, span)
+    const made = isShadowed(machine) ? undefined : partOf(scope, machine, base, name, span)
     return made ? [{ machine, made }] : []
   })
   const [first, second] = found
@@ -61,7 +68,7 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
       `qualify it: \`.${first.machine}.${name.text}\``,
     )
   else {
-    const [group] = groups.find(([, of]) => of.some(one => partOf(scope, one, base, name.text, span))) ?? []
+    const [group] = groups.find(([, of]) => of.some(one => partOf(scope, one, base, name, span))) ?? []
     const known = machines.flatMap(one => {
       const machine = scope.program.machines.get(one)
       return [...(machine?.state ?? []), ...(machine?.fns ?? [])].map(part => part.name)
@@ -91,11 +98,12 @@ function numbered(scope: Scope, id: TExpr): TExpr {
 }
 
 /** A field, the configuration, or a function without parameters of this machine of a node. */
-function partOf(scope: Scope, machine: string, base: TExpr, name: string, span: Expr['span']): TExpr | undefined {
+function partOf(scope: Scope, machine: string, base: TExpr, written: Ident, span: Expr['span']): TExpr | undefined {
   const found = scope.model?.machine(machine) ?? scope.program.machines.get(machine)
   if (!found) return undefined
-  const field = name === 'phase' && found.phases.length > 0 ? phaseType(found.name, found.phases) : undefined
-  const type: Type | undefined = field ?? found.state.find(one => one.name === name)?.shape
+  const variable = named(scope, found.state, written)
+  const name = variable?.name ?? written.text
+  const type: Type | undefined = name === 'phase' && found.phases.length > 0 ? phaseType(found.decl) : variable?.shape
   if (type) return { kind: 'viewField', base, machine, name, type, span }
   for (const part of found.decl.parts) {
     if (part.kind === 'fn' && part.name.text === name) scope.program.viewed.add(part.name.span)
@@ -114,7 +122,9 @@ const configTypes = new WeakMap<TMachine, RecordShape>()
 function configType(machine: TMachine): RecordShape {
   const known = configTypes.get(machine)
   if (known) return known
-  const fields = machine.config.map(({ name, shape }) => ({ name, shape }))
+  const fields = machine.config.map(one =>
+    declaredAs({ name: one.name, shape: one.shape }, { source: sourceNameOf(one) }),
+  )
   const made: RecordShape = { kind: 'record', name: `configuration of ${machine.name}`, tag: false, fields }
   configTypes.set(machine, made)
   return made
@@ -123,13 +133,14 @@ function configType(machine: TMachine): RecordShape {
 const phaseTypes = new Map<string, Type>()
 
 /** The phases of a machine as a type: one object a machine, so that two mentions of it are the same type. */
-export function phaseType(machine: string, phases: readonly string[]): Type & { kind: 'enum' } {
-  const name = `${machine}Phase`
-  const id = `${name} ${phases.join(' ')}`
+export function phaseType(machine: TMachine['decl']): Type & { kind: 'enum' } {
+  const phases = machine.parts.flatMap(part => (part.kind === 'phases' ? part.names : []))
+  const name = `${machine.name.text}Phase`
+  const id = `${name} ${phases.map(one => [one.text, one.source]).join(' ')}`
   const made = phaseTypes.get(id) ?? {
     kind: 'enum' as const,
     name,
-    cases: phases.map(phase => ({ name: phase, fields: [] })),
+    cases: phases.map(phase => declaredAs({ name: phase.text, fields: [] }, phase)),
   }
   phaseTypes.set(id, made)
   return made as Type & { kind: 'enum' }

@@ -14,8 +14,10 @@ import {
 } from './context.ts'
 import { exprOf, sourceExpr } from './expr.ts'
 import { recordNamed } from './names.ts'
+import { firstAt } from './repeats.ts'
 import { hears, scheduleOf } from './schedule.ts'
 import { refuseNonsense } from './sense.ts'
+import { isNamed, named } from './source-names.ts'
 import { bool, elements, fits, nodeId, setOf, show, duration as time, unknown } from './types.ts'
 
 type Part<K extends ModelPart['kind']> = Extract<ModelPart, { kind: K }>
@@ -235,7 +237,15 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
   }
   refuseUnheard(scope, clause)
   const choices = record.shape.fields.map(field => {
-    const choice = clause.choices.find(one => one.name.text === field.name)
+    const [choice, again] = clause.choices.filter(one => named(scope, [field], one.name))
+    if (choice && again && again.name.text !== choice.name.text)
+      report(
+        scope,
+        'MU086',
+        again.name.span,
+        `\`${field.name}\` is given twice`,
+        firstAt(scope.module.file, choice.name.span),
+      )
     if (!choice)
       report(
         scope,
@@ -253,7 +263,7 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
     return source
   })
   for (const choice of clause.choices)
-    if (!record.shape.fields.some(field => field.name === choice.name.text))
+    if (!record.shape.fields.some(field => isNamed(field, choice.name.text)))
       report(
         scope,
         'MU033',

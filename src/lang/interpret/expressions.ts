@@ -1,6 +1,7 @@
 import { external } from '../../core/external.ts'
 import { Breach, type Named, type NodeId } from '../../core/machine.ts'
 import { alter, type Fields, sortBy } from '../../core/ops.ts'
+import { positionIn } from '../../core/partial.ts'
 import { isPlain } from '../../core/shape.ts'
 import { List, mapOf, type Rec, rec, SortedMap, SortedSet, setOf, type Value } from '../../core/value.ts'
 import type { Slot, TExpr, TFn, TGenerator } from '../typed.ts'
@@ -52,7 +53,7 @@ export function compile(expr: TExpr, scope: Scope): Compiled {
     }
     case 'left': {
       const timer = compileRecord(expr.timer.name, expr.timer.fields, expr.args.map(sub))
-      return frame => (frame.x as AnyWork).left(`${scope.file}:${at(expr)}`, timer(frame) as Named)
+      return frame => (frame.x as AnyWork).left(positionIn(scope.file, at(expr)), timer(frame) as Named)
     }
     default:
       return compileCompound(expr, scope)
@@ -203,7 +204,7 @@ function compileView(expr: TExpr, scope: Scope): Compiled {
     case 'inFlight':
       return frame => {
         const { inFlight } = world(frame)
-        if (!inFlight) throw new Breach(`${scope.file}:${at(expr)}`, '`inFlight` works only in the model checker')
+        if (!inFlight) throw new Breach(positionIn(scope.file, at(expr)), '`inFlight` works only in the model checker')
         return inFlight(expr.shape.name)
       }
     case 'monitorField':

@@ -1,7 +1,9 @@
+import type { Span } from '../../core/diagnostic.ts'
 import type { Breach, NodeId } from '../../core/machine.ts'
 import { type PartialOps, partialOps } from '../../core/partial.ts'
 import type { Value } from '../../core/value.ts'
 import type { Reading, Work } from '../../core/work.ts'
+import { positionOf } from '../positions.ts'
 import type { TProgram } from '../typed.ts'
 
 /** What an expression of a model, a property or a scenario may ask of the world. A view is the id of its node. */
@@ -60,6 +62,6 @@ export class Scope {
 }
 
 /** `line:column`, as the partial operations want it. */
-export function at(node: { readonly span: { readonly line: number; readonly column: number } }): string {
-  return `${node.span.line}:${node.span.column}`
+export function at(node: { readonly span: Span }): string {
+  return positionOf(node.span)
 }

@@ -4,6 +4,7 @@ import { configure, copied, firstState, type Reaction, type Rules, type Settings
 import type { Shape } from '../../core/shape.ts'
 import { SortedSet, type Value } from '../../core/value.ts'
 import type { Given } from '../../core/work.ts'
+import { memberIndex } from '../positions.ts'
 import type { TExpr, THandler, TMachine, TProgram } from '../typed.ts'
 import { compile } from './expressions.ts'
 import { type AnyWork, at, type BrokeOff, type Frame, Scope } from './frame.ts'
@@ -63,7 +64,7 @@ export const crash = { kind: 'record', name: 'crash', tag: true, fields: [] } as
 function heard(machine: TMachine, input: 'message' | 'signal') {
   const all = [...machine.handlers, ...machine.ignores]
     .filter(one => one.input === input)
-    .sort((a, b) => a.span.start - b.span.start)
+    .sort((a, b) => memberIndex(machine, a) - memberIndex(machine, b))
     .flatMap(one => (one.shape ? [one.shape] : []))
   return all.filter((shape, i) => all.findIndex(other => other.name === shape.name) === i)
 }

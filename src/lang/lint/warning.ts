@@ -6,7 +6,7 @@ export function warning(
   message: string,
   hint?: string,
 ): Diagnostic {
-  return { severity: 'warning', code, message, file, span, ...(hint && { hint }) }
+  return { severity: 'warning', code, message, file: span.file ?? file, span, ...(hint && { hint }) }
 }
 
 export function quoted(names: Iterable<string>): string {
