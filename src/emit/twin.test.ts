@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { provide } from '../core/external.ts'
 import { type AnyMachine, Breach, type Context, type Input, type MachineState, type Named } from '../core/machine.ts'
 import { key, setOf } from '../core/value.ts'
 import { check } from '../lang/check.ts'
 import { interpretMachine } from '../lang/interpret/machine.ts'
 import type { TProgram } from '../lang/typed.ts'
+import { provideShipped } from '../specs/externs/provide.ts'
 import { provideServices } from '../specs/externs/services.ts'
 import { loadSpecs } from '../specs/load.ts'
 import { usually } from '../testing/random.ts'
@@ -190,7 +190,7 @@ const externs = ['encoded', 'decoded', 'sizeOf', 'cut', 'joined']
 const nobody = (name: string) => () => {
   throw new Breach(name, 'this extern function is not implemented here')
 }
-beforeAll(() => provide(Object.fromEntries(externs.map(name => [`totempg.${name}`, nobody(name)]))))
+beforeAll(() => provideShipped(Object.fromEntries(externs.map(name => [`totempg.${name}`, nobody(name)]))))
 afterAll(provideServices)
 
 function twins(program: TProgram): void {

@@ -11,7 +11,7 @@ export function check(files: readonly SpecFile[]): Checked {
   return checkParsed(files.map(file => ({ ...file, ...parsedOf(file) })))
 }
 
-function parsedOf(file: SpecFile): Parsed {
+export function parsedOf(file: SpecFile): Parsed {
   const known = parsedFiles.get(file) ?? parse(file.text, file.file)
   parsedFiles.set(file, known)
   return known

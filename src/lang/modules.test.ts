@@ -123,7 +123,7 @@ describe('a machine in several files', () => {
 machine A { state { a: int = 0 }  on Up { a := 1 }  ${middle}  state { c: int = 0 }  on Last { c := b } }
 stack S = A
 model M { nodes 1 of S  world { operator Up at any node <= 1 }  always p: 1.b < 2 }
-mutant X of A on M { change \`when a > 0\` to \`\`  change \`a := 1\` to \`a := 2\`  caught by p }`
+mutant X of A on M { change \`when a > 0\` to \`\`  change \`a := 1\` to \`a := half(4)\`  caught by p }`
   const h = 'fn half(n: int): int = n div 2'
   const split = { a: machine('include p'), p: `use a: Down, Done\nuse h: half\npart of A {\n${members}\n}`, h }
 
@@ -157,7 +157,7 @@ mutant X of A on M { change \`when a > 0\` to \`\`  change \`a := 1\` to \`a := 
       machinesOf(changed)
         .get('A')
         ?.sites.map(one => one.text),
-    ).toEqual(['a := 2', 'b := half(b div (a - 1))', 'c := b'])
+    ).toEqual(['a := half(4)', 'b := half(b div (a - 1))', 'c := b'])
     expect(mutantsOf(typed, split.a, files).find(one => one.operator === 'drop-guard')).toMatchObject({
       file: 'spec/p.mu',
       from: 'when a > 0',

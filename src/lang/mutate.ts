@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
-import { type Checked, check } from './check.ts'
+import { type Checked, check, parsedOf, type SpecFile } from './check.ts'
 import { lex } from './lexer.ts'
+import { isLibrary, libraryModules } from './library.ts'
 import type { TMutant } from './typed.ts'
 
 /** The program with one mutant's changes made; what cannot be changed, or does not check any more, is said. */
@@ -8,11 +9,7 @@ export function mutated(
   files: readonly { readonly module: string; readonly file: string; readonly text: string }[],
   mutant: TMutant,
 ): Checked {
-  const regions = [mutant.machine, ...mutant.machine.included].map(({ file, span }): Region => {
-    const text = files.find(one => one.file === file)?.text
-    if (text === undefined) throw new Error(`${file} is not among the files`)
-    return { file, text, span }
-  })
+  const regions = regionsOf(files, mutant)
   const made = cutsFor(regions, mutant.decl.changes)
   if ('misfits' in made) {
     const diagnostics = made.misfits.map(({ index, count }): Diagnostic => {
@@ -28,9 +25,53 @@ export function mutated(
   return check(
     files.map(file => {
       const cuts = made.cuts.filter(cut => cut.file === file.file)
-      return cuts.length > 0 ? { ...file, text: withCuts(file.text, cuts) } : file
+      if (cuts.length === 0) return file
+      const siblings = files.filter(one => one !== file && regions.some(region => region.file === one.file))
+      return { ...file, text: withCuts(file.text, [...cuts, ...importsFor(cuts, file, siblings)]) }
     }),
   )
+}
+
+/** Whether a change of a mutant cannot be made. This is much faster than checking the mutated program. */
+export function isStale(files: readonly SpecFile[], mutant: TMutant): boolean {
+  return 'misfits' in cutsFor(regionsOf(files, mutant), mutant.decl.changes)
+}
+
+function regionsOf(files: readonly SpecFile[], mutant: TMutant): Region[] {
+  return [mutant.machine, ...mutant.machine.included].map(({ file, span }): Region => {
+    const text = files.find(one => one.file === file)?.text
+    if (text === undefined) throw new Error(`${file} is not among the files`)
+    return { file, text, span }
+  })
+}
+
+/** The new text may use the names of all files of the machine. Adds the `use` lines that the changed file lacks, without a new line. */
+function importsFor(cuts: readonly Cut[], target: SpecFile, siblings: readonly SpecFile[]): Cut[] {
+  if (siblings.length === 0) return []
+  const words = new Set(cuts.flatMap(cut => lex(cut.to, '').tokens.map(token => token.text)))
+  const known = new Map(namesIn(target))
+  const missing = new Map(siblings.flatMap(namesIn).filter(([name]) => words.has(name) && !known.has(name)))
+  const start = lex(target.text, '').tokens[0]?.span.start ?? 0
+  return [
+    {
+      file: target.file,
+      start,
+      end: start,
+      to: [...missing].map(([name, module]) => `use ${module}: ${name} `).join(''),
+    },
+  ]
+}
+
+/** The names that a file declares or imports, each with the path by which its neighbours can use it. */
+function namesIn(file: SpecFile): [name: string, module: string][] {
+  const { uses = [], items = [] } = parsedOf(file).tree ?? {}
+  const own = file.module.slice(isLibrary(file) ? libraryModules.length : 0)
+  return [
+    ...uses.flatMap(use => use.names.map((name): [string, string] => [name.text, use.module.text])),
+    ...items.flatMap((item): [string, string][] =>
+      'name' in item && item.kind !== 'mutant' ? [[item.name.text, own]] : [],
+    ),
+  ]
 }
 
 /** A change that cannot be made: what it looks for does not occur once, or another change takes a part of it. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { applyChanges } from '../../lang/mutate.ts'
+import { isStale } from '../../lang/mutate.ts'
 import { exploreModel } from '../../search/explore-models.ts'
 import { closure, linkMachines, loadSpecs, modelsOf } from '../../specs/load.ts'
 import { nightly, thorough } from '../../testing/random.ts'
@@ -50,10 +50,7 @@ describe('the mutants of spec/mutants', () => {
   test('include at least as many as the quick selection', () =>
     expect(mutants.length).toBeGreaterThanOrEqual(quick.length))
   test('all change text that their machine still has', () => {
-    const stale = all.filter(({ machine, decl }) => {
-      const text = sources.find(one => one.file === machine.file)?.text ?? ''
-      return 'misfits' in applyChanges(text, machine.span, decl.changes)
-    })
+    const stale = all.filter(one => isStale(sources, one))
     expect(stale.map(one => one.name)).toEqual([])
   })
   test.each(mutants.map(one => [one.name, one] as const))('%s is caught by the property that it names', (_, mutant) => {

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { deltaOf, textDelta, withDelta } from '../../core/delta.ts'
-import { provide } from '../../core/external.ts'
 import type { Shape } from '../../core/shape.ts'
 import { List, type Rec, rec } from '../../core/value.ts'
 import { withoutKeys } from '../../trace/keys.ts'
+import { provideShipped } from './provide.ts'
 
 /** A `Cluster`, of whichever release of the spec. */
 type Sourced = Rec & { readonly source: string }
@@ -19,7 +19,7 @@ const maxOutputLength = 64 * 1024 * 1024
 
 /** The extern functions of `spec/cluster/replication.mu`. They never compress: zlib's output may differ where a trace is replayed. */
 export function provideCibDeltas(shape: Shape): void {
-  provide({
+  provideShipped({
     'cluster/replication.digestOf': digestOf,
     'cluster/replication.patched': (cluster: Sourced, source: string, compiled: string) => {
       const made = patchedCluster(shape, cluster, { source, compiled })

@@ -1,4 +1,3 @@
-import { provide } from '../../core/external.ts'
 import { List, type Rec, rec, type SortedSet, setOf, type Value } from '../../core/value.ts'
 import { Unsendable } from '../../formats/totem/bytes.ts'
 import type { ServiceMessage, SyncMessage, VotequorumReconfigure } from '../../formats/totem/messages.ts'
@@ -6,6 +5,7 @@ import { bytesOfLatin1, decodeGroupMessage, encodeGroupMessage, latin1 } from '.
 import { decodeService, decodeSync, encodeService, encodeSync } from '../../formats/totem/service.ts'
 import { groupMcastText, readGroupMcast } from './cpg-mcast.ts'
 import { cpgMessage, cpgPayloads } from './cpg-messages.ts'
+import { provideShipped } from './provide.ts'
 import { viewMessage, viewPayloads, viewPrefix } from './view-messages.ts'
 
 /** The bits of a nodeinfo's flags (NODE_FLAGS_* of votequorum.c), by their names in `spec/types.mu`. */
@@ -39,7 +39,7 @@ type Any = Rec & Record<string, any>
  * strings of one character each. What does not fit the wire is sent as nothing, and what cannot be read is nothing.
  */
 export function provideServices(): void {
-  provide({
+  provideShipped({
     'totempg.encoded': (payload: Any) => sendable(payload),
     'totempg.decoded': (message: string) => new List(decodeServices(message)),
     'totempg.sizeOf': (bytes: string) => bytes.length,

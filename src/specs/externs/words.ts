@@ -1,12 +1,12 @@
-import { provide } from '../../core/external.ts'
 import type { AnyMachine } from '../../core/machine.ts'
 import type { Shape } from '../../core/shape.ts'
 import { List, type Value } from '../../core/value.ts'
 import { keysFirst, keysInPlace } from '../../trace/keys.ts'
 import { provideCibDeltas } from './cib-delta.ts'
 import { packedText, unpackText } from './packed.ts'
+import { provideShipped } from './provide.ts'
 
-/** Machines whose words ride on the ring as messages of a process group: the module of each, and the signal with its words. */
+/** Machines whose words ride on the ring as messages of a process group: the released module of each, and the signal with its words. */
 const carriers: Readonly<Record<string, readonly [module: string, signal: string]>> = {
   ParentWords: ['satellite-nodes', 'Tell'],
   ControllerWords: ['cluster-nodes', 'Announce'],
@@ -19,7 +19,7 @@ export function provideWords({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>
   const [module, signal] = carriers[name] ?? []
   const word: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
   if (!word) return
-  provide({
+  provideShipped({
     [`${module}.written`]: (said: Value) => keysFirst(packedText(word, said)),
     [`${module}.read`]: (body: string) => {
       const said = unpackText(word, keysInPlace(body))
