@@ -1,5 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { applyChanges } from './mutate.ts'
+import { cutsFor, type Misfit, withCuts } from './mutate.ts'
+
+function applyChanges(
+  text: string,
+  machine: { readonly start: number; readonly end: number },
+  changes: readonly { readonly from: string; readonly to: string }[],
+): { readonly text: string } | { readonly misfits: readonly Misfit[] } {
+  const made = cutsFor([{ file: '', text, span: machine }], changes)
+  return 'misfits' in made ? made : { text: withCuts(text, made.cuts) }
+}
+
 import { parse } from './parse.ts'
 import { bare } from './testing/bare.ts'
 

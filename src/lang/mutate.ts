@@ -81,19 +81,6 @@ export interface Misfit {
   readonly count: number
 }
 
-/**
- * Each `from` is a run of tokens that occurs exactly once between the ends of the machine; layout and comments do not count.
- * All are looked up in the text as it is, and made at once.
- */
-export function applyChanges(
-  text: string,
-  machine: { readonly start: number; readonly end: number },
-  changes: readonly { readonly from: string; readonly to: string }[],
-): { readonly text: string } | { readonly misfits: readonly Misfit[] } {
-  const made = cutsFor([{ file: '', text, span: machine }], changes)
-  return 'misfits' in made ? made : { text: withCuts(text, made.cuts) }
-}
-
 /** The declaration of a machine, or of one of its parts. */
 interface Region {
   readonly file: string
@@ -108,7 +95,11 @@ interface Cut {
   readonly to: string
 }
 
-function cutsFor(
+/**
+ * Each `from` is a run of tokens that occurs exactly once in the machine and its parts; layout and comments do not count.
+ * All are looked up in the text as it is.
+ */
+export function cutsFor(
   regions: readonly Region[],
   changes: readonly { readonly from: string; readonly to: string }[],
 ): { readonly cuts: readonly Cut[] } | { readonly misfits: readonly Misfit[] } {
@@ -136,7 +127,7 @@ function cutsFor(
   return misfits.length > 0 ? { misfits } : { cuts }
 }
 
-function withCuts(text: string, cuts: readonly Cut[]): string {
+export function withCuts(text: string, cuts: readonly Cut[]): string {
   return cuts
     .toSorted((a, b) => b.start - a.start)
     .reduce((now, { start, end, to }) => now.slice(0, start) + to + now.slice(end), text)
