@@ -37,6 +37,16 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
+  type AttributeSnapshot,
+  AttributeSnapshotShape,
+  type AttributeUpdate,
+  AttributeUpdateShape,
+  type AttributeValue,
+  type NodeAttribute,
+  NodeAttributeShape,
+  writtenOf,
+} from '../cluster/attribute-values.ts'
+import {
   type Announce,
   AnnounceShape,
   type Announced,
@@ -48,18 +58,15 @@ import {
   ObeyShape,
   type Synchronized,
   SynchronizedShape,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import {
-  type AttributeSnapshot,
-  AttributeSnapshotShape,
-  type AttributeUpdate,
-  AttributeUpdateShape,
-  type AttributeValue,
-  type NodeAttribute,
-  NodeAttributeShape,
-  writtenOf,
-} from '../cluster/attribute-values.ts'
-import { type Regular, RegularShape, type Ring, RingShape, type Transitional, TransitionalShape } from '../types.ts'
+  type Regular,
+  RegularShape,
+  type Ring,
+  RingShape,
+  type Transitional,
+  TransitionalShape,
+} from '../totem/types.ts'
 
 /**
  * Transient node attributes, in the role of pacemaker-attrd. Permanent attributes and cluster properties are part of the
@@ -70,7 +77,7 @@ import { type Regular, RegularShape, type Ring, RingShape, type Transitional, Tr
  * member multicasts only its own attributes (`AttributesOf`), which it holds only in memory. No peer can therefore restore a promotion
  * score from before a restart. A node that returns from fabric fencing loses its attributes.
  *
- * models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
+ * cluster/models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
  * a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that dampened values
  * are eventually written (`written`, in `AttributeDampened`).
  */

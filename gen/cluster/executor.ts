@@ -58,7 +58,7 @@ import {
   RunShape,
   type Settles,
   SettlesShape,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import {
   type Ending,
   type Instance,
@@ -78,7 +78,7 @@ import { type Notice, NoticeShape, givenUp, noticesOn } from '../cluster/recover
  * agent (`Run`). The result (`Ended`) goes back to the controller as `Finished`.
  *
  * Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
- * (models/cluster) checks this as `oneAtATime`, and `RecoverySettles` (models/recovery) checks the settling stops.
+ * (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
  */
 
 const file = 'spec/cluster/executor.mu'

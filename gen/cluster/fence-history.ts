@@ -44,18 +44,18 @@ import {
   FencingOrderedShape,
   type Obey,
   ObeyShape,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import { type FenceEvent, FenceEventShape, type Means, retained } from '../cluster/fence-events.ts'
 import { type FencingFailed, FencingFailedShape } from '../cluster/fence-scheduler.ts'
 import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset } from '../cluster/fencer.ts'
-import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../types.ts'
+import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
 /**
  * The fencing history, as in `stonith_admin --history`, and the answers to operators' fencing requests.
  *
  * The node that executed a fencing multicasts the result (`FencingEnded`). On each new ring, the members multicast and merge their
  * histories (`KnowsFencings`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
- * (models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
+ * (cluster/models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
  * (`bounded`).
  */
 

@@ -48,7 +48,7 @@ import {
   FencingNeededShape,
   type FencingOrdered,
   FencingOrderedShape,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
@@ -64,7 +64,7 @@ import {
   type Request,
   RequestShape,
 } from '../cluster/fencer.ts'
-import { type Regular, RegularShape, type Ring, RingShape } from '../types.ts'
+import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
  * Decides which member fences a target. The members try in turn, because a device may be reachable from some nodes only.
@@ -73,7 +73,7 @@ import { type Regular, RegularShape, type Ring, RingShape } from '../types.ts'
  * passes the request to its `Fencer`, and multicasts the result (`Fenced` or `Unfenced`). All members see a failure at the same point
  * of the total order, and the next one takes over. When all have failed, the round restarts after a pause.
  *
- * `ClusterOneFencer` (models/cluster-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
+ * `ClusterOneFencer` (cluster/models/combined-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
  * `ClusterSplitLevel` checks the same for a level of two devices.
  */
 

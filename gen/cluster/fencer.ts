@@ -41,7 +41,7 @@ import {
   levelsOf,
   queriesOf,
 } from '../cluster/fence-levels.ts'
-import { type Regular, RegularShape } from '../types.ts'
+import { type Regular, RegularShape } from '../totem/types.ts'
 
 /**
  * The fencer of one node, in the role of pacemaker-fenced. It calls fence devices level by level, and decides whether their answers
@@ -52,7 +52,7 @@ import { type Regular, RegularShape } from '../types.ts'
  * `FencingOver`. If the target may have rejoined during an attempt, a success proves nothing, and the attempt is repeated if it is
  * still wanted.
  *
- * `FencerLevels` (models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
+ * `FencerLevels` (cluster/models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
  * levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
  */
 

@@ -51,8 +51,8 @@ import {
   type TicketsAre,
   TicketsAreShape,
   earlier,
-} from '../cluster.ts'
-import { type Regular, RegularShape, type Ring } from '../types.ts'
+} from '../cluster/controller.ts'
+import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 
 /**
  * The tickets of a site. A grant is usually a lease that each member times for itself, so it expires even if the ticket daemon has
@@ -64,7 +64,7 @@ import { type Regular, RegularShape, type Ring } from '../types.ts'
  * revokes that grant on all members. The node that received the request times the lease from then. The others time it from its
  * delivery, which is on the same ring, and so at most one token timeout later.
  *
- * models/cluster-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
+ * cluster/models/combined-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
  * restore a grant (`notRestored`, in `GrantAfterReboot`).
  */
 

@@ -38,10 +38,10 @@ import {
 import { lineage } from '../cluster/recovery.ts'
 import { type Deed, type Step, hostOf, jobOf, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
-import { recurring } from '../policy/actions.ts'
+import { recurring } from '../policy/actions/actions.ts'
 import type { Cib, Outcome, ResourceEntry } from '../policy/cib.ts'
-import { isSatellite } from '../policy/hosts.ts'
 import { type Work_, current } from '../policy/state.ts'
+import { isSatellite } from '../policy/unpack/nodes.ts'
 import { type Block, type Rule, type Value, truth } from '../policy/values.ts'
 
 /**
@@ -51,7 +51,7 @@ import { type Block, type Rule, type Value, truth } from '../policy/values.ts'
  *
  * A migratable resource is therefore *in doubt* on each new ring, and while a migration is incomplete. Before it is activated
  * anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
- * (models/migration) check this as `once`.
+ * (cluster/models/migration) check this as `once`.
  */
 
 const file = 'spec/cluster/migration.mu'

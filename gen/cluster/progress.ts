@@ -24,7 +24,7 @@ import { isProbe } from '../cluster/outcomes.ts'
 import { type Deed, DeedShape, type Step } from '../cluster/steps.ts'
 
 /**
- * An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (models/cluster)
+ * An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (cluster/models/single-faults)
  * checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
  */
 

@@ -20,15 +20,15 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import { type Job, JobShape, isProbe, sameResource } from '../cluster/outcomes.ts'
 import { jobOf } from '../cluster/steps.ts'
 import type { Cib, ResourceEntry } from '../policy/cib.ts'
-import { timeoutOf, unexpired } from '../policy/failures.ts'
-import type { Transition } from '../policy/graph.ts'
+import type { Transition } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
 import type { Action, Resource, Task, Work_ } from '../policy/state.ts'
+import { timeoutOf, unexpired } from '../policy/unpack/failures.ts'
 import { merged, nobody, truth } from '../policy/values.ts'
 
 /**
  * Recovery hints. A stop operation informs its agent whether a start will follow, and how many more failures the node is allowed. The
- * hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (models/recovery) check
+ * hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (cluster/models/recovery) check
  * them.
  */
 

@@ -14,28 +14,26 @@ import type { History, NodeEntry, Outcome } from '../policy/cib.ts'
 
 const Instance$ = maker<Instance>('name', 'number')
 
-export { type Instance, InstanceShape } from '../cluster/outcomes.ts'
-
-/** spec/cluster/reload.mu:10 */
+/** spec/cluster/reload.mu:9 */
 export function instanceOf(h: History): Instance {
   return Instance$({ name: h.name, number: h.number })
 }
 
-/** Whether an OCF resource is running with other parameters than the CIB has. (spec/cluster/reload.mu:13) */
+/** Whether an OCF resource is running with other parameters than the CIB has. (spec/cluster/reload.mu:12) */
 export function isOutdated(h: History): boolean {
   return h.class === 'ocf' &&
     h.outcomes.items.some(o => o.parameters === 'Restarting' && o.interval === 0 && !o.latest) &&
     runs(h.outcomes)
 }
 
-/** spec/cluster/reload.mu:18 */
+/** spec/cluster/reload.mu:17 */
 export function outdatedOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(ownOf(node).histories.items.filter(h => isOutdated(h)).map(h => instanceOf(h)))
 }
 
 /**
  * Marks these instances so that the scheduler reloads them instead of restarting them.
- * (spec/cluster/reload.mu:21)
+ * (spec/cluster/reload.mu:20)
  */
 export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): NodeEntry {
   if (size(reloadable) === 0) {
@@ -50,7 +48,7 @@ export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): N
   )
 }
 
-/** spec/cluster/reload.mu:30 */
+/** spec/cluster/reload.mu:29 */
 export function reloading(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(

@@ -33,7 +33,7 @@ import {
   type ShutdownEscalated,
   ShutdownEscalatedShape,
   flag,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import { type Noticed, NoticedShape } from '../cluster/executor.ts'
 import {
   type Job,
@@ -75,7 +75,7 @@ import { type Attached, AttachedShape, type Detached, DetachedShape } from '../s
  *
  * Each tenure begins with an `Enquire` from the parent, which the satellite answers with its whole history. It then executes each
  * `Direct` of that tenure, and sends the results in `Render`. Commands of any other tenure are dropped. `cluster/remote-nodes`
- * describes the whole protocol. `RemoteRules` (models/remote) checks that a running resource is not started again (`startedOnce`), and
+ * describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not started again (`startedOnce`), and
  * that operations do not overlap (`oneAtATime`).
  */
 

@@ -14,7 +14,7 @@ import {
 } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape } from '../cluster/recovery.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
-import { type Ring, RingShape } from '../types.ts'
+import { type Ring, RingShape } from '../totem/types.ts'
 
 /**
  * The messages between a parent (`cluster/remote-nodes`) and a satellite that runs resources (`cluster/remote-executor`).

@@ -66,7 +66,7 @@ import {
   type Synchronized,
   SynchronizedShape,
   satellitesOf,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import { type SwitchedOffLate, SwitchedOffLateShape } from '../cluster/fencer.ts'
 import { type Job, JobShape } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape, noticesOn } from '../cluster/recovery.ts'
@@ -86,7 +86,14 @@ import {
 import { type CibLoaded, CibLoadedShape, type SaveCib, SaveCibShape } from '../cluster/replication.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { type Linked, LinkedShape, type Unlinked, UnlinkedShape } from '../satellite/satellite.ts'
-import { type Regular, RegularShape, type Ring, RingShape, type Transitional, TransitionalShape } from '../types.ts'
+import {
+  type Regular,
+  RegularShape,
+  type Ring,
+  RingShape,
+  type Transitional,
+  TransitionalShape,
+} from '../totem/types.ts'
 
 /**
  * The ring's side of satellites that run resources, which are comparable to Pacemaker Remote nodes. `cluster/remote-executor` is the
@@ -106,10 +113,10 @@ import { type Regular, RegularShape, type Ring, RingShape, type Transitional, Tr
  * 5. The parent sends the satellite its actions (`Direct`), and relays the results.
  *
  * No transition is computed while a satellite that may have active resources has not reported. After a short delay (`GoesOn`),
- * transitions may resume with the actions that do not depend on it (see `cluster/remote-unheard`). After the grace period (`GivesUp`)
+ * transitions may resume with the actions that do not depend on it (see `cluster/remote-grace`). After the grace period (`GivesUp`)
  * it is lost, and is fenced.
  *
- * `RemoteRules` and the models derived from it (models/remote) check that a resource is active at most once (`once`) and that the
+ * `RemoteRules` and the models derived from it (cluster/models/remote) check that a resource is active at most once (`once`) and that the
  * members' replicas agree (`agreed`). In addition, a change of parent neither stops a resource nor fences the satellite (`untouched`,
  * in `RemoteOrphaned`), a satellite is not fenced during its grace period (`patient`, in `RemoteUnrelated`), and no action reaches it
  * before all members have stored its return (`storedByAll`, in `RemoteNoted`).

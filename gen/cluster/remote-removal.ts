@@ -4,12 +4,12 @@ import type { NodeId } from '../../src/core/machine.ts'
 import { given, intersect, only, size, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedSet } from '../../src/core/value.ts'
-import { type Cluster, satellitesOf } from '../cluster.ts'
+import { type Cluster, satellitesOf } from '../cluster/controller.ts'
 import { ownOf } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
 import { runsNothing } from '../cluster/roster.ts'
 import type { Cib, History } from '../policy/cib.ts'
-import { optionsOf } from '../policy/options.ts'
+import { optionsOf } from '../policy/unpack/options.ts'
 
 /** Checks whether satellites can safely be removed from the configuration. */
 

@@ -71,12 +71,9 @@ import {
   WithdrawShape,
   flag,
   ringNodesOf,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import { type Content, type Edit, type HistoryEntry, logged, noEdits, tookEffect } from '../cluster/edits.ts'
-import { type Revision, RevisionShape, descends, extended, older } from '../cluster/revisions.ts'
-import { type Seating, reseated } from '../cluster/roster.ts'
-import { type Amend, AmendShape } from '../nodelist.ts'
-import { type Block, type Rule, type Value, merged, nobody, truth } from '../policy/values.ts'
+import { type Amend, AmendShape } from '../cluster/nodelist.ts'
 import {
   type Acknowledged,
   AcknowledgedShape,
@@ -86,7 +83,10 @@ import {
   RevisedShape,
   type Superseded,
   SupersededShape,
-} from '../promises.ts'
+} from '../cluster/properties.ts'
+import { type Revision, RevisionShape, descends, extended, older } from '../cluster/revisions.ts'
+import { type Seating, reseated } from '../cluster/roster.ts'
+import { type Block, type Rule, type Value, merged, nobody, truth } from '../policy/values.ts'
 import {
   type Regular,
   RegularShape,
@@ -96,7 +96,7 @@ import {
   SyncDoneShape,
   type Transitional,
   TransitionalShape,
-} from '../types.ts'
+} from '../totem/types.ts'
 
 /**
  * Replicates the configuration and orders requests, in the role of pacemaker-based.
@@ -109,10 +109,10 @@ import {
  * `Applied`. The request is acknowledged (`Answer`) only when all members have confirmed it, because a node's delivery of its own
  * message does not prove that any other node has delivered it. Changes of the configuration need quorum.
  *
- * Invariants, from the monitor `ChangesKept` in `promises` and from models/cluster-edits:
+ * Invariants, from the monitor `ChangesKept` in `promises` and from cluster/models/edits:
  *
  * - An acknowledged change is never replaced by an ancestor (`neverReverted`), and the loser of a conflict is preserved (`loserKept`).
- * See `PairChanges` and `ClusterLostDisk` (models/cluster-faults).
+ * See `PairChanges` and `ClusterLostDisk` (cluster/models/combined-faults).
  * - If quorums intersect, every later quorate ring has each acknowledged change (`neverMissed`). See `ClusterTornChange`.
  * - Of two edits of the same revision at most one succeeds (`oneWinner`), none is applied twice (`appliedOnce`), and one that is
  * reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.

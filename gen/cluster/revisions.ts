@@ -4,7 +4,7 @@ import { concat, take } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, same } from '../../src/core/value.ts'
-import { type Ring, RingShape } from '../types.ts'
+import { type Ring, RingShape } from '../totem/types.ts'
 
 /**
  * Versions of the configuration. Only a change raises the epoch, so a node's copy does not win merely because the node was up, or

@@ -20,10 +20,10 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
-import type { Roster } from '../nodelist.ts'
+import type { Roster } from '../cluster/nodelist.ts'
 import { type Cib, type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
-import { optionsOf } from '../policy/options.ts'
 import type { Options } from '../policy/state.ts'
+import { optionsOf } from '../policy/unpack/options.ts'
 
 /** Maintains the mapping from node ids to the CIB's nodes as `nodelist` adds and removes nodes. */
 

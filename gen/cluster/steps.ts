@@ -25,8 +25,7 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { type Job, JobShape, isProbe, mayRun, ownOf, runs } from '../cluster/outcomes.ts'
 import type { Cib, Outcome } from '../policy/cib.ts'
-import { valuesOf_ } from '../policy/failures.ts'
-import { type Transition, schedule } from '../policy/graph.ts'
+import { type Transition, schedule } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
 import {
   type Action,
@@ -38,6 +37,7 @@ import {
   promoted,
   stopped,
 } from '../policy/state.ts'
+import { valuesOf_ } from '../policy/unpack/failures.ts'
 import { time } from '../policy/values.ts'
 
 /**

@@ -26,14 +26,14 @@ import { isClean, updated } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { type Step, inFlight, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
-import { optionsOf } from '../policy/options.ts'
+import { oppositesIn, waitingIn } from '../policy/constraints/unowned.ts'
 import { type Work_, promoted, started } from '../policy/state.ts'
-import { oppositesIn, waitingIn } from '../policy/unowned.ts'
+import { optionsOf } from '../policy/unpack/options.ts'
 
 /**
  * The reaction to a lost ticket, which has a deadline because another site will take over. A transition normally waits for all actions
  * of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
- * `LeaseBesideStuck` (models/cluster-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
+ * `LeaseBesideStuck` (cluster/models/combined-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
  */
 
 const file = 'spec/cluster/ticket-loss.mu'
@@ -238,7 +238,7 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 }
 
 /**
- * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/unowned`). A probe may
+ * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A probe may
  * find such a resource active on a node whose daemon has restarted. (spec/cluster/ticket-loss.mu:134)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {

@@ -3,7 +3,7 @@
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker, same } from '../../src/core/value.ts'
-import type { Order } from '../cluster.ts'
+import type { Order } from '../cluster/controller.ts'
 
 /** How a node answers the request `resources-ticket` of the ticket member beside it. */
 

@@ -28,7 +28,7 @@ import {
   RegularShape,
   type SyncDone,
   SyncDoneShape,
-} from '../types.ts'
+} from '../totem/types.ts'
 
 /**
  * Detects members whose controller uses another protocol version.

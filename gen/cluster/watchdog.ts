@@ -49,7 +49,7 @@ import {
   type Synchronized,
   SynchronizedShape,
   ringNodesOf,
-} from '../cluster.ts'
+} from '../cluster/controller.ts'
 import {
   type AwaitReset,
   AwaitResetShape,
@@ -58,9 +58,9 @@ import {
   type SelfFencing,
   SelfFencingShape,
 } from '../cluster/fencer.ts'
-import { optionsOf } from '../policy/options.ts'
+import { optionsOf } from '../policy/unpack/options.ts'
 import { merged, nobody, time } from '../policy/values.ts'
-import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../types.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
 /**
  * Self-fencing by a watchdog device (`stonith-watchdog-timeout`), in the role of diskless SBD.
@@ -73,7 +73,7 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
  * The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities intersect, so its
  * lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node notices the partition.
  *
- * models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
+ * cluster/models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
  * rests on these assumptions, each with a model that shows the violation without it:
  *
  * - The device resets the machine within its timeout (`WatchdogSlowDevice`), even after the daemon has died (`WatchdogStopsOnClose`).

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../wire-laws.ts'
+export * from '../totem/properties/wire.ts'

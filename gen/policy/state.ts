@@ -4,7 +4,7 @@ import { append, first, get, has, includes, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet } from '../../src/core/value.ts'
-import { type Cause, CauseShape } from '../policy/causes.ts'
+import { type Cause, CauseShape } from '../policy/actions/causes.ts'
 import {
   type Cib,
   CibShape,

@@ -45,6 +45,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { objection } from '../satellite/command-checks.ts'
 import {
   type Directory,
   DirectoryShape,
@@ -62,7 +63,30 @@ import {
   processesIn,
   weightOf,
   withOwn,
-} from '../satellite/news.ts'
+} from '../satellite/event-log.ts'
+import {
+  type Arrival,
+  type Knowledge,
+  KnowledgeShape,
+  type Known,
+  KnownShape,
+  type Report,
+  type Reported,
+  type Stance,
+  StanceShape,
+  type Tell,
+  TellShape,
+  type Told,
+  ToldShape,
+  type Whose,
+  type Word,
+  furthestOf,
+  inParts,
+  knowsLastResort,
+  parentOf,
+  uncounted,
+  unknown_,
+} from '../satellite/messages.ts'
 import { type Room, better, choice, unlimited, withRoom } from '../satellite/placement.ts'
 import {
   type Adopted,
@@ -127,31 +151,7 @@ import {
   isChange,
   isRepeated,
 } from '../satellite/satellite.ts'
-import { objection } from '../satellite/steering.ts'
-import {
-  type Arrival,
-  type Knowledge,
-  KnowledgeShape,
-  type Known,
-  KnownShape,
-  type Report,
-  type Reported,
-  type Stance,
-  StanceShape,
-  type Tell,
-  TellShape,
-  type Told,
-  ToldShape,
-  type Whose,
-  type Word,
-  furthestOf,
-  inParts,
-  knowsLastResort,
-  parentOf,
-  uncounted,
-  unknown_,
-} from '../satellite/words.ts'
-import { type Activate, ActivateShape, type Turn, TurnShape } from '../sync.ts'
+import { type Activate, ActivateShape, type Turn, TurnShape } from '../totem/sync.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -168,13 +168,13 @@ import {
   SyncDoneShape,
   type Transitional,
   TransitionalShape,
-} from '../types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
+} from '../totem/types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum.ts'
 
 /**
  * The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
  *
- * The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/words`) in the ring's total order,
+ * The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/messages`) in the ring's total order,
  * so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent neither
  * claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
  *
@@ -199,7 +199,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
  * 6. If the connection breaks, the parent multicasts `Unbind`, and the next parent tries. When all have failed, the satellite is lost,
  * and its processes leave their groups.
  *
- * Invariants, with their property names. `SatelliteRules` (models/satellite) declares the first five, and derived models such as
+ * Invariants, with their property names. `SatelliteRules` (satellite/models/satellite) declares the first five, and derived models such as
  * `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
  *
  * - Parents at the same sequence number agree on the owner of each satellite (`agreed`), and each session stems from a claim

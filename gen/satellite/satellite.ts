@@ -30,7 +30,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Activate, ActivateShape } from '../sync.ts'
+import { type Activate, ActivateShape } from '../totem/sync.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -48,8 +48,8 @@ import {
   SyncDoneShape,
   type Transitional,
   TransitionalShape,
-} from '../types.ts'
-import { type RingQuorum, RingQuorumShape } from '../votequorum.ts'
+} from '../totem/types.ts'
+import { type RingQuorum, RingQuorumShape } from '../votequorum/votequorum.ts'
 
 /**
  * Satellites: nodes outside the ring that take part in process groups (CPG). A satellite has no vote and is in no membership. One ring
@@ -69,7 +69,7 @@ import { type RingQuorum, RingQuorumShape } from '../votequorum.ts'
  * 3. The satellite numbers each message of its own processes and sends it in `Up`. It keeps the message until it is delivered back.
  * 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
  *
- * Invariants, checked by `SatelliteRules` and the models derived from it (models/satellite): bonds only increase (`later`), as do the
+ * Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): bonds only increase (`later`), as do the
  * sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is delivered
  * back (`kept`); and a satellite without a parent is not quorate (`isolated`).
  */

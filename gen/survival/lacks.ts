@@ -23,10 +23,9 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import { reasonsOf } from '../policy/assign/node-scores.ts'
 import type { Cib, Order } from '../policy/cib.ts'
-import { isTired, recorded, remedyOf } from '../policy/failures.ts'
-import { reasonsOf } from '../policy/preferences.ts'
-import { instances, promotions } from '../policy/resources.ts'
+import { excludedIn, subjectsOf } from '../policy/constraints/unowned.ts'
 import { infinity } from '../policy/scores.ts'
 import {
   type Reason,
@@ -39,7 +38,8 @@ import {
   topOf,
   unpromoted,
 } from '../policy/state.ts'
-import { excludedIn, subjectsOf } from '../policy/unowned.ts'
+import { isTired, recorded, remedyOf } from '../policy/unpack/failures.ts'
+import { instances, promotions } from '../policy/unpack/resources.ts'
 
 /** What does not run, or is not promoted, in a cluster that has come to rest, and why. */
 

@@ -38,9 +38,9 @@ import {
 import { down, present, updated } from '../cluster/peers.ts'
 import { type Deed, DeedShape, type Step, StepShape, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
-import { type Transition, schedule } from '../policy/graph.ts'
-import { isSatellite } from '../policy/hosts.ts'
+import { type Transition, schedule } from '../policy/scheduler.ts'
 import type { Work_ } from '../policy/state.ts'
+import { isSatellite } from '../policy/unpack/nodes.ts'
 import { merged, nobody, truth } from '../policy/values.ts'
 import { type Fencer, confirms } from '../survival/fencer.ts'
 import {

@@ -5,7 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { type Cib, CibShape, type NodeEntry } from '../policy/cib.ts'
-import { isSatellite } from '../policy/hosts.ts'
+import { isSatellite } from '../policy/unpack/nodes.ts'
 import { type Block, type Value, merged, nobody, word } from '../policy/values.ts'
 
 /** A cluster as `muster check CIB.xml` explores it: its CIB, and what is broken without the CIB knowing. */

@@ -17,10 +17,10 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
-import { timeoutOf } from '../policy/failures.ts'
-import { unarmed } from '../policy/options.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Host, type Replica, type Resource, type Work_, available, promoted, topOf } from '../policy/state.ts'
+import { timeoutOf } from '../policy/unpack/failures.ts'
+import { unarmed } from '../policy/unpack/options.ts'
 import { word } from '../policy/values.ts'
 import { type Goal, type Lack, LackShape, lacksOf } from '../survival/lacks.ts'
 

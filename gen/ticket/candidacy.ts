@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Bid, BidShape, type Offer } from '../ticket/bids.ts'
 import {
   type Consult,
   ConsultShape,
@@ -28,8 +29,7 @@ import {
   RenewingShape,
   type Standing,
   StandingShape,
-} from '../ticket.ts'
-import { type Bid, BidShape, type Offer } from '../ticket/bids.ts'
+} from '../ticket/ticket.ts'
 
 /**
  * Whether a site may own a ticket, and what it bids: by its operator's bid, its attributes, its `before-acquire-handler`, and the

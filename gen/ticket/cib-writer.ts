@@ -28,7 +28,7 @@ import {
   SiteUnavailableShape,
   type WriteTicket,
   WriteTicketShape,
-} from '../ticket.ts'
+} from '../ticket/ticket.ts'
 
 /**
  * Keeps the CIB of a site at the latest request of `Ticket` or `ManualTicket`, and decides when the resources of the ticket have stopped.

@@ -37,7 +37,7 @@ import {
   type Result,
   type RevokeCompleted,
   RevokeCompletedShape,
-} from '../ticket.ts'
+} from '../ticket/ticket.ts'
 
 /** Takes an operator's revoke or release to the owner, and asks until it has completed. */
 

@@ -75,7 +75,7 @@ import {
   UpdateShape,
   type WriteTicket,
   WriteTicketShape,
-} from '../ticket.ts'
+} from '../ticket/ticket.ts'
 
 /**
  * A ticket with `mode = manual`: no election, no lease and no failover. A grant takes effect at once, and lasts until it is revoked.

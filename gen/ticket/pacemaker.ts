@@ -5,8 +5,8 @@ import { pairs, size, toSet, valuesOf } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, maker, setOf } from '../../src/core/value.ts'
 import type { Cib, NodeEntry } from '../policy/cib.ts'
-import { optionsOf } from '../policy/options.ts'
 import { type Work_, promoted } from '../policy/state.ts'
+import { optionsOf } from '../policy/unpack/options.ts'
 import type { Partition } from '../ticket/candidacy.ts'
 
 /** What a ticket member concludes from the CIB of a Pacemaker site, with its status section. */

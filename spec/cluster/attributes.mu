@@ -6,12 +6,12 @@
 /// member multicasts only its own attributes (`AttributesOf`), which it holds only in memory. No peer can therefore restore a promotion
 /// score from before a restart. A node that returns from fabric fencing loses its attributes.
 ///
-/// models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
+/// cluster/models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
 /// a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that dampened values
 /// are eventually written (`written`, in `AttributeDampened`).
 
-use types: Ring, Regular, Transitional
-use cluster: Announce, Announced, AttributesAre, Obey, Synchronized
+use totem/types: Ring, Regular, Transitional
+use cluster/controller: Announce, Announced, AttributesAre, Obey, Synchronized
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, NodeAttribute, writtenOf
 
 /// `NotMember`: the node is offline, or has restarted since the request. `TooMany`: it already has `mostAttributes`.

@@ -5,9 +5,9 @@
 /// agent (`Run`). The result (`Ended`) goes back to the controller as `Finished`.
 ///
 /// Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
-/// (models/cluster) checks this as `oneAtATime`, and `RecoverySettles` (models/recovery) checks the settling stops.
+/// (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
 
-use cluster: Planned, Execute, CancelRecurring, Finished, Drain, Run, Ended, Settles, Released
+use cluster/controller: Planned, Execute, CancelRecurring, Finished, Drain, Run, Ended, Settles, Released
 use cluster/outcomes: Job, Ending, Instance, failed, sameResource
 use cluster/recovery: Notice, givenUp, noticesOn
 

@@ -2,11 +2,11 @@
 ///
 /// The node that executed a fencing multicasts the result (`FencingEnded`). On each new ring, the members multicast and merge their
 /// histories (`KnowsFencings`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
-/// (models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
+/// (cluster/models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
 /// (`bounded`).
 
-use types: Regular, SyncDone
-use cluster: Announce, Announced, FencingOrdered, Obey
+use totem/types: Regular, SyncDone
+use cluster/controller: Announce, Announced, FencingOrdered, Obey
 use cluster/fence-events: FenceEvent, Means, retained
 use cluster/fence-scheduler: FencingFailed
 use cluster/fencer: FencingOver, Survey, selfReset

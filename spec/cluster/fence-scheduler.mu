@@ -4,11 +4,11 @@
 /// passes the request to its `Fencer`, and multicasts the result (`Fenced` or `Unfenced`). All members see a failure at the same point
 /// of the total order, and the next one takes over. When all have failed, the round restarts after a pause.
 ///
-/// `ClusterOneFencer` (models/cluster-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
+/// `ClusterOneFencer` (cluster/models/combined-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
 /// `ClusterSplitLevel` checks the same for a level of two devices.
 
-use types: Ring, Regular
-use cluster: Announce, Announced, FencingNeeded, FencingOrdered
+use totem/types: Ring, Regular
+use cluster/controller: Announce, Announced, FencingNeeded, FencingOrdered
 use cluster/fence-levels: Call
 use cluster/fencer: Request, FencingWanted, FencingWithdrawn, FencingOver, Rejoined, Reappeared
 

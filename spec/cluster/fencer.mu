@@ -6,10 +6,10 @@
 /// `FencingOver`. If the target may have rejoined during an attempt, a success proves nothing, and the attempt is repeated if it is
 /// still wanted.
 ///
-/// `FencerLevels` (models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
+/// `FencerLevels` (cluster/models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
 /// levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
 
-use types: Regular
+use totem/types: Regular
 use cluster/fence-levels: Call, Topology, callsOf, levelsOf, queriesOf
 
 /// A request to fence the node called `name`. `action` is reboot, off, or on for unfencing. Times are in milliseconds. This node may

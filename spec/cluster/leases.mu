@@ -7,11 +7,11 @@
 /// revokes that grant on all members. The node that received the request times the lease from then. The others time it from its
 /// delivery, which is on the same ring, and so at most one token timeout later.
 ///
-/// models/cluster-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
+/// cluster/models/combined-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
 /// restore a grant (`notRestored`, in `GrantAfterReboot`).
 
-use types: Ring, Regular
-use cluster: Grant, Place, Announce, Announced, Ask, Obey, Synchronized, TicketsAre, earlier
+use totem/types: Ring, Regular
+use cluster/controller: Grant, Place, Announce, Announced, Ask, Obey, Synchronized, TicketsAre, earlier
 
 /// To the runtime: a lease has expired on this node.
 signal LeaseExpired(ticket: text)

@@ -4,15 +4,15 @@
 ///
 /// A migratable resource is therefore *in doubt* on each new ring, and while a migration is incomplete. Before it is activated
 /// anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
-/// (models/migration) check this as `once`.
+/// (cluster/models/migration) check this as `once`.
 
 use cluster/outcomes: Job, Own, isObsolete, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes
 use cluster/recovery: lineage
 use cluster/steps: Step, hostOf, jobOf, probed, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
-use policy/actions: recurring
+use policy/actions/actions: recurring
 use policy/cib: Cib
-use policy/hosts: isSatellite
+use policy/unpack/nodes: isSatellite
 use policy/state: Work, current
 use policy/values: Block, truth
 

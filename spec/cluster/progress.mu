@@ -1,4 +1,4 @@
-/// An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (models/cluster)
+/// An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (cluster/models/single-faults)
 /// checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
 
 use cluster/outcomes: isProbe

@@ -1,12 +1,12 @@
 /// Recovery hints. A stop operation informs its agent whether a start will follow, and how many more failures the node is allowed. The
-/// hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (models/recovery) check
+/// hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (cluster/models/recovery) check
 /// them.
 
 use cluster/outcomes: Job, isProbe, sameResource
 use cluster/steps: jobOf
 use policy/cib: Cib
-use policy/failures: timeoutOf, unexpired
-use policy/graph: Transition
+use policy/unpack/failures: timeoutOf, unexpired
+use policy/scheduler: Transition
 use policy/scores: infinity
 use policy/state: Action, Task, Work
 use policy/values: merged, nobody, truth

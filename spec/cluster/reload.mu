@@ -2,8 +2,7 @@
 /// the resource knows the agent and the old parameters, so the controller waits for that node's comparison before it runs the
 /// scheduler.
 
-export use cluster/outcomes: Instance
-use cluster/outcomes: ownOf, runs
+use cluster/outcomes: Instance, ownOf, runs
 use cluster/peers: updated
 use policy/cib: History, NodeEntry
 

@@ -4,11 +4,11 @@
 ///
 /// Each tenure begins with an `Enquire` from the parent, which the satellite answers with its whole history. It then executes each
 /// `Direct` of that tenure, and sends the results in `Render`. Commands of any other tenure are dropped. `cluster/remote-nodes`
-/// describes the whole protocol. `RemoteRules` (models/remote) checks that a running resource is not started again (`startedOnce`), and
+/// describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not started again (`startedOnce`), and
 /// that operations do not overlap (`oneAtATime`).
 
 use satellite/satellite: Attached, Detached
-use cluster: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, flag
+use cluster/controller: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, flag
 use cluster/executor: Noticed
 use cluster/outcomes: Job, Own, untouched, begun, ended, erased, forgiven, forgotten, isNews, marked, outdated,
   unfenced, unwatched

@@ -1,6 +1,6 @@
 /// The messages between a parent (`cluster/remote-nodes`) and a satellite that runs resources (`cluster/remote-executor`).
 
-use types: Ring
+use totem/types: Ring
 use cluster/outcomes: Job, Ending, Instance, Own
 use cluster/recovery: Notice
 use cluster/revisions: Revision

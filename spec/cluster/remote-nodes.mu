@@ -15,17 +15,17 @@
 /// 5. The parent sends the satellite its actions (`Direct`), and relays the results.
 ///
 /// No transition is computed while a satellite that may have active resources has not reported. After a short delay (`GoesOn`),
-/// transitions may resume with the actions that do not depend on it (see `cluster/remote-unheard`). After the grace period (`GivesUp`)
+/// transitions may resume with the actions that do not depend on it (see `cluster/remote-grace`). After the grace period (`GivesUp`)
 /// it is lost, and is fenced.
 ///
-/// `RemoteRules` and the models derived from it (models/remote) check that a resource is active at most once (`once`) and that the
+/// `RemoteRules` and the models derived from it (cluster/models/remote) check that a resource is active at most once (`once`) and that the
 /// members' replicas agree (`agreed`). In addition, a change of parent neither stops a resource nor fences the satellite (`untouched`,
 /// in `RemoteOrphaned`), a satellite is not fenced during its grace period (`patient`, in `RemoteUnrelated`), and no action reaches it
 /// before all members have stored its return (`storedByAll`, in `RemoteNoted`).
 
-use types: Ring, Regular, Transitional
+use totem/types: Ring, Regular, Transitional
 use satellite/satellite: Linked, Unlinked
-use cluster: Announce, Announced, Planned, Synchronized, AllKnowSatellites, Expecting, Directed, RemoteFound,
+use cluster/controller: Announce, Announced, Planned, Synchronized, AllKnowSatellites, Expecting, Directed, RemoteFound,
   RemoteLost, RemoteRan, RemoteRetires, RemotesSeen, RemotesSettled, Proceed, satellitesOf
 use cluster/fencer: SwitchedOffLate
 use cluster/outcomes: Job

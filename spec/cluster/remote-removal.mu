@@ -1,11 +1,11 @@
 /// Checks whether satellites can safely be removed from the configuration.
 
-use cluster: Cluster, satellitesOf
+use cluster/controller: Cluster, satellitesOf
 use cluster/outcomes: ownOf
 use cluster/peers: activeIn
 use cluster/roster: runsNothing
 use policy/cib: Cib
-use policy/options: optionsOf
+use policy/unpack/options: optionsOf
 
 /// The satellites that a new CIB removes although they may still have active resources, which the cluster would then start a second
 /// time.

@@ -8,20 +8,20 @@
 /// `Applied`. The request is acknowledged (`Answer`) only when all members have confirmed it, because a node's delivery of its own
 /// message does not prove that any other node has delivered it. Changes of the configuration need quorum.
 ///
-/// Invariants, from the monitor `ChangesKept` in `promises` and from models/cluster-edits:
+/// Invariants, from the monitor `ChangesKept` in `promises` and from cluster/models/edits:
 ///
 /// - An acknowledged change is never replaced by an ancestor (`neverReverted`), and the loser of a conflict is preserved (`loserKept`).
-///   See `PairChanges` and `ClusterLostDisk` (models/cluster-faults).
+///   See `PairChanges` and `ClusterLostDisk` (cluster/models/combined-faults).
 /// - If quorums intersect, every later quorate ring has each acknowledged change (`neverMissed`). See `ClusterTornChange`.
 /// - Of two edits of the same revision at most one succeeds (`oneWinner`), none is applied twice (`appliedOnce`), and one that is
 ///   reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.
 
-use types: Ring, Regular, SyncDone, Transitional
-use promises: Revised, Acknowledged, Superseded, InForce
-use nodelist: Amend
+use totem/types: Ring, Regular, SyncDone, Transitional
+use cluster/properties: Revised, Acknowledged, Superseded, InForce
+use cluster/nodelist: Amend
 use policy/values: Block, merged, nobody, truth
-use cluster: Cluster, Configuration, Order, Announce, Announced, Ask, Answer, Withdraw, FirstCib, Loaded, Synchronized,
-  Reconfigured, Serving, Obey, flag, ringNodesOf
+use cluster/controller: Cluster, Configuration, Order, Announce, Announced, Ask, Answer, Withdraw, FirstCib, Loaded,
+  Synchronized, Reconfigured, Serving, Obey, flag, ringNodesOf
 use cluster/edits: Edit, logged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/roster: Seating, reseated

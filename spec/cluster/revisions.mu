@@ -1,7 +1,7 @@
 /// Versions of the configuration. Only a change raises the epoch, so a node's copy does not win merely because the node was up, or
 /// quorate, for longer.
 
-use types: Ring
+use totem/types: Ring
 
 /// `epoch` counts the changes since the initial CIB, and `ring` is the ring that ordered the last change or later confirmed it (see
 /// `confirmEpoch` in `cluster/replication`). The initial CIB has epoch 0, and ring 0 until a quorate ring has used it.

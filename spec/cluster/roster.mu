@@ -1,8 +1,8 @@
 /// Maintains the mapping from node ids to the CIB's nodes as `nodelist` adds and removes nodes.
 
-use nodelist: Roster
+use cluster/nodelist: Roster
 use policy/cib: Cib, NodeEntry
-use policy/options: optionsOf
+use policy/unpack/options: optionsOf
 use policy/state: Options
 
 /// The nodes of a CIB, and the index among them of each node id.

@@ -3,8 +3,8 @@
 
 use cluster/outcomes: Job, isProbe, mayRun, ownOf, runs
 use policy/cib: Cib, Outcome
-use policy/failures: valuesOf
-use policy/graph: Transition, schedule
+use policy/unpack/failures: valuesOf
+use policy/scheduler: Transition, schedule
 use policy/scores: infinity
 use policy/state: Action, Key, Resource, Task, Work, promoted, stopped
 use policy/values: time

@@ -1,15 +1,15 @@
 /// The reaction to a lost ticket, which has a deadline because another site will take over. A transition normally waits for all actions
 /// of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
-/// `LeaseBesideStuck` (models/cluster-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
+/// `LeaseBesideStuck` (cluster/models/combined-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
 
 use cluster/outcomes: mayRun, ownOf
 use cluster/peers: isClean, updated
 use cluster/recovery: lineage
 use cluster/steps: Step, inFlight, probed, taskOf, withSuccessors
 use policy/cib: Cib, NodeEntry, Outcome, Ticket
-use policy/options: optionsOf
+use policy/unpack/options: optionsOf
 use policy/state: Work, promoted, started
-use policy/unowned: oppositesIn, waitingIn
+use policy/constraints/unowned: oppositesIn, waitingIn
 
 /// The CIB's `rsc_ticket` constraints.
 fn dependencies(cib: Cib): list<Ticket> {
@@ -129,7 +129,7 @@ fn isIdle(work: Work, steps: map<int, Step>, t: Ticket): bool {
         }
 }
 
-/// Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/unowned`). A probe may
+/// Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A probe may
 /// find such a resource active on a node whose daemon has restarted.
 fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
   var steps = given

@@ -1,6 +1,6 @@
 /// How a node answers the request `resources-ticket` of the ticket member beside it.
 
-use cluster: Order
+use cluster/controller: Order
 
 /// `validFor` is what is left of the lease when the request arrives; a grant without one lasts while the cluster runs.
 fn ticketOrder(ticket: text, granted: bool, standby: bool, validFor: duration?): Order = match validFor {

@@ -5,7 +5,7 @@
 /// machine only identifies the cause: each member multicasts its version on each new ring, and a mismatch is reported as
 /// `Incompatible`.
 
-use types: Deliver, Multicast, Regular, SyncDone
+use totem/types: Deliver, Multicast, Regular, SyncDone
 
 /// Increment this, and the number in the group's name in `cluster-nodes`, whenever the messages or the decisions derived from them
 /// change.

@@ -8,17 +8,17 @@
 /// The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities intersect, so its
 /// lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node notices the partition.
 ///
-/// models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
+/// cluster/models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
 /// rests on these assumptions, each with a model that shows the violation without it:
 ///
 /// - The device resets the machine within its timeout (`WatchdogSlowDevice`), even after the daemon has died (`WatchdogStopsOnClose`).
 /// - No other process feeds the device (`WatchdogFedByAnother`).
 /// - Clocks and devices drift by at most 4 % (`WatchdogDrifting`).
 
-use types: Ring, Regular, SyncDone
-use cluster: Cluster, Announce, Announced, Departing, Reconfigured, Serving, Synchronized, ringNodesOf
+use totem/types: Ring, Regular, SyncDone
+use cluster/controller: Cluster, Announce, Announced, Departing, Reconfigured, Serving, Synchronized, ringNodesOf
 use cluster/fencer: AwaitReset, ResetOver, SelfFencing
-use policy/options: optionsOf
+use policy/unpack/options: optionsOf
 use policy/values: merged, nobody, time
 
 /// Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success.

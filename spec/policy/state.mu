@@ -3,7 +3,7 @@
 /// Several names differ from Pacemaker's: a `Host` is a node, a `Spot` a location constraint, a `Pull` a colocation, a `Tie` an
 /// ordering relation between two actions, a `Bond` one of its flags, and an event a pseudo-action.
 
-use policy/causes: Cause
+use policy/actions/causes: Cause
 use policy/cib: Cib, Operation, Sort, Ticket
 use policy/values: Value
 

@@ -1,6 +1,6 @@
 /// The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
 ///
-/// The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/words`) in the ring's total order,
+/// The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/messages`) in the ring's total order,
 /// so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent neither
 /// claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
 ///
@@ -25,7 +25,7 @@
 /// 6. If the connection breaks, the parent multicasts `Unbind`, and the next parent tries. When all have failed, the satellite is lost,
 ///    and its processes leave their groups.
 ///
-/// Invariants, with their property names. `SatelliteRules` (models/satellite) declares the first five, and derived models such as
+/// Invariants, with their property names. `SatelliteRules` (satellite/models/satellite) declares the first five, and derived models such as
 /// `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
 ///
 /// - Parents at the same sequence number agree on the owner of each satellite (`agreed`), and each session stems from a claim
@@ -38,19 +38,19 @@
 ///
 /// There may be thousands of satellites. Only a new ring, a reload, a command and the timer `again` iterate over all of them.
 
-use types: Ring, GroupPid, Payload, SyncDone, Deliver, Straggling, Transitional, Regular
-use sync: Turn, Activate
-use votequorum: QuorumChanged
+use totem/types: Ring, GroupPid, Payload, SyncDone, Deliver, Straggling, Transitional, Regular
+use totem/sync: Turn, Activate
+use votequorum/votequorum: QuorumChanged
 use satellite/satellite: Place, Saying, Debt, Stamp, Processes, Steering, earlier, changed, isChange, isRepeated,
   furthest, Hello, Welcome, Taken, Down, Relayed, Roster, Mark, Release, Up, Owes, Leaving, Ahead, Lost, Adopted,
   Orphaned, SatelliteLost, SatelliteLeft, Linked, Unlinked, SatelliteIdTaken, OlderParent, SatellitesReloaded,
   SteerSatellites, SatellitesSteered
-use satellite/news: Directory, News, Entry, groupsOf, ownIn, nodesIn, withOwn, processesIn, byGroups, groupOf, carried,
-  weightOf, countUpTo, isFor
+use satellite/event-log: Directory, News, Entry, groupsOf, ownIn, nodesIn, withOwn, processesIn, byGroups, groupOf,
+  carried, weightOf, countUpTo, isFor
 use satellite/placement: Room, unlimited, withRoom, choice, better
-use satellite/steering: objection
-use satellite/words: Whose, Known, Knowledge, Stance, Report, Arrival, Tell, Told, knowsLastResort, uncounted, unknown,
-  parentOf, furthestOf, inParts
+use satellite/command-checks: objection
+use satellite/messages: Whose, Known, Knowledge, Stance, Report, Arrival, Tell, Told, knowsLastResort, uncounted,
+  unknown, parentOf, furthestOf, inParts
 
 /// A connection to a satellite that this parent has claimed. `life` and `last` come from its `Welcome` (`life` is 0 until then). `debt`
 /// holds its `Owes` until the `Welcome` arrives.

@@ -15,13 +15,13 @@
 /// 3. The satellite numbers each message of its own processes and sends it in `Up`. It keeps the message until it is delivered back.
 /// 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
 ///
-/// Invariants, checked by `SatelliteRules` and the models derived from it (models/satellite): bonds only increase (`later`), as do the
+/// Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): bonds only increase (`later`), as do the
 /// sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is delivered
 /// back (`kept`); and a satellite without a parent is not quorate (`isolated`).
 
-use types: Ring, GroupPid, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
-use sync: Activate
-use votequorum: RingQuorum
+use totem/types: Ring, GroupPid, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
+use totem/sync: Activate
+use votequorum/votequorum: RingQuorum
 
 /// A sequence number in the ring's total order: a ring id, and an index counted from the parents' state exchange on that ring. During a
 /// membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the

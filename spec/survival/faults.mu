@@ -3,8 +3,8 @@
 use cluster/outcomes: Ending, Job, ended, forgiven, ownOf, runs, sorted, untouched
 use cluster/peers: absent, down, present
 use policy/cib: Cib, History, NodeEntry, Outcome
-use policy/hosts: isSatellite
-use policy/options: optionsOf
+use policy/unpack/nodes: isSatellite
+use policy/unpack/options: optionsOf
 use policy/scores: infinity
 use policy/values: Block
 use survival/fencer: Fencer

@@ -1,12 +1,12 @@
 /// What does not run, or is not promoted, in a cluster that has come to rest, and why.
 
 use policy/cib: Cib, Order
-use policy/failures: isTired, recorded, remedyOf
-use policy/preferences: reasonsOf
-use policy/resources: instances, promotions
+use policy/unpack/failures: isTired, recorded, remedyOf
+use policy/assign/node-scores: reasonsOf
+use policy/unpack/resources: instances, promotions
 use policy/scores: infinity
 use policy/state: Reason, Work, available, promoted, stopped, topOf, unpromoted
-use policy/unowned: excludedIn, subjectsOf
+use policy/constraints/unowned: excludedIn, subjectsOf
 
 /// That a primitive runs somewhere; with `leads`, in the role Promoted.
 type Goal = { name: text, leads: bool }

@@ -4,8 +4,8 @@ use cluster/outcomes: Ending, Job, Own, ended, forgiven, forgotten, isProbe, own
 use cluster/peers: down, present, updated
 use cluster/steps: Deed, Step, stepsIn
 use policy/cib: Cib, Promotion
-use policy/graph: Transition, schedule
-use policy/hosts: isSatellite
+use policy/scheduler: Transition, schedule
+use policy/unpack/nodes: isSatellite
 use policy/state: Work
 use policy/values: merged, nobody, truth
 use survival/fencer: Fencer, confirms

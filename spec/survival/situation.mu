@@ -1,7 +1,7 @@
 /// A cluster as `muster check CIB.xml` explores it: its CIB, and what is broken without the CIB knowing.
 
 use policy/cib: Cib, NodeEntry
-use policy/hosts: isSatellite
+use policy/unpack/nodes: isSatellite
 use policy/values: Block, Value, merged, nobody, word
 
 /// An operation of a resource that fails on a node each time that it is tried.

@@ -1,7 +1,7 @@
 /// What the search keeps of a run of the policy engine: where everything is, and what is missing.
 
-use policy/failures: timeoutOf
-use policy/options: unarmed
+use policy/unpack/failures: timeoutOf
+use policy/unpack/options: unarmed
 use policy/scores: infinity
 use policy/state: Resource, Work, available, promoted, topOf
 use policy/values: word

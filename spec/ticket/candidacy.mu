@@ -1,7 +1,7 @@
 /// Whether a site may own a ticket, and what it bids: by its operator's bid, its attributes, its `before-acquire-handler`, and the
 /// state of its cluster. It tells `Ticket` or `ManualTicket`, which run the protocol.
 
-use ticket: Obstacle, Standing, Consult, Consulted, Renewing
+use ticket/ticket: Obstacle, Standing, Consult, Consulted, Renewing
 use ticket/bids: Bid, Offer
 
 /// An `attr-prereq`. It applies to grants by an operator, or else to elections.

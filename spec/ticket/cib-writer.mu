@@ -4,7 +4,7 @@
 /// afterwards, because a cluster that restarts forgets it, but never beyond its lease. A handover has two writes: standby stops the
 /// resources without the loss policy, and the revocation follows when they have stopped.
 
-use ticket: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable
+use ticket/ticket: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable
 
 type TicketEntry = Granted | Standby | Revoked
 

@@ -1,6 +1,6 @@
 /// Takes an operator's revoke or release to the owner, and asks until it has completed.
 
-use ticket: Command, Delegate, Forward, Forwarded, Answered, Declined, HandedOver, RevokeCompleted
+use ticket/ticket: Command, Delegate, Forward, Forwarded, Answered, Declined, HandedOver, RevokeCompleted
 
 type Errand = { owners: set<Node>, term: int, silences: int }
 

@@ -1,8 +1,8 @@
 /// A ticket with `mode = manual`: no election, no lease and no failover. A grant takes effect at once, and lasts until it is revoked.
 /// Only the operator keeps two sites from owning it: a site that has not heard of the owner, or is forced, takes it too.
 
-use ticket: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request, GrantTicket,
-  RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
+use ticket/ticket: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
+  GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
   SiteReported, GrantFound, Resume, Standing, Consult, Consulted, Renewing
 
 /// The other sites that claim the ticket while this member knows of more than one owner.

@@ -1,7 +1,7 @@
 /// What a ticket member concludes from the CIB of a Pacemaker site, with its status section.
 
 use policy/cib: Cib, NodeEntry
-use policy/options: optionsOf
+use policy/unpack/options: optionsOf
 use policy/state: Work, promoted
 use ticket/candidacy: Partition
 

@@ -65,10 +65,10 @@ async function language(): Promise<void> {
   const lines = sources.reduce((sum, one) => sum + one.text.split('\n').length, 0)
   const times = [...Array(9)].map(() => cpu(() => void check(sources)))
   line(`check of all ${lines} lines of spec/, warm`, `${(median(times.slice(3)) * 1000).toFixed(0)} ms`)
-  const evs = readFileSync(path.join(packageRoot(), 'spec', 'evs.mu'), 'utf8')
+  const evs = readFileSync(path.join(packageRoot(), 'spec', 'totem/evs.mu'), 'utf8')
   const one = [...Array(9)].map(() => cpu(() => void parse(evs, 'evs.mu')))
   line(
-    `parse of the ${evs.split('\n').length} lines of spec/evs.mu, warm`,
+    `parse of the ${evs.split('\n').length} lines of spec/totem/evs.mu, warm`,
     `${(median(one.slice(3)) * 1000).toFixed(0)} ms`,
   )
 }

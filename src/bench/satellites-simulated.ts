@@ -1,5 +1,5 @@
 import type { Adopted } from '../../gen/satellite/satellite.ts'
-import type { Regular } from '../../gen/types.ts'
+import type { Regular } from '../../gen/totem/types.ts'
 import { type CorosyncConf, readCorosyncConf } from '../formats/corosync-conf.ts'
 import { runSchedule } from '../simulate/cluster/run.ts'
 import type { Fault } from '../simulate/cluster/schedule.ts'

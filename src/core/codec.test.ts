@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Evs } from '../../gen/evs.ts'
+import { Evs } from '../../gen/totem/evs.ts'
 import { recordOf } from '../emit/testing/arbitrary.ts'
 import { jsonCodec, largestMessage, messagesOf, shapeOf } from './codec.ts'
 import { misfit } from './fits.ts'

@@ -92,7 +92,7 @@ export interface Machine<C = unknown, S extends MachineState = MachineState, V e
   /** For the compiler only; never set. */
   readonly vocabulary?: V
   readonly name: string
-  /** The module, as a path below spec/ without its ending: `votequorum`, `models/reference/raft`. */
+  /** The module, as a path below spec/ without its ending: `votequorum`, `examples/raft`. */
   readonly module: string
   /** A hash of the machine's text and of everything it uses. Equal hashes imply equal behaviour. */
   readonly hash: string

@@ -7,7 +7,7 @@ import { hoverOf } from './hover.ts'
 import { type Occurrence, occurrenceAt } from './syntax.ts'
 
 /** Many things are called `wait` and `Busy`, and there is a type error. */
-const text = `use muster/types: Regular
+const text = `use muster/totem/types: Regular
 type Job = { wait: text }
 type Mood = Calm | Busy
 signal Busy(wait: bool)

@@ -4,7 +4,7 @@ import type { TMachine } from './typed.ts'
 
 /** A machine with one small thing wrong, as somebody might have written it. */
 export interface Mutant {
-  /** `drop-guard@spec/votequorum.mu:41:5`: the operator and the place. */
+  /** `drop-guard@spec/votequorum/votequorum.mu:41:5`: the operator and the place. */
   readonly name: string
   readonly operator: Operator
   readonly file: string

@@ -26,7 +26,7 @@ export interface Comment extends TreeNode {
 
 export interface Use extends TreeNode {
   readonly kind: 'use'
-  /** `use models/reference/raft: Raft` has the module `models/reference/raft`. */
+  /** `use examples/raft: Raft` has the module `examples/raft`. */
   readonly module: Ident
   readonly names: readonly Ident[]
   /** `export use`: others may use these names from this module, too. */

@@ -1,4 +1,4 @@
-import type { Cause } from '../../gen/policy/causes.ts'
+import type { Cause } from '../../gen/policy/actions/causes.ts'
 import type { Action, Resource } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
 import { longName, nameAction } from './names.ts'

@@ -1,6 +1,12 @@
-import { type Members, MembersShape, orderedBetween, orderedWithin, together } from '../../gen/policy/sets.ts'
+import {
+  type Members,
+  MembersShape,
+  orderedBetween,
+  orderedWithin,
+  together,
+} from '../../gen/policy/constraints/sets.ts'
 import { List } from '../core/value.ts'
-import { readScore, readBoolean } from '../formats/cib/data-types.ts'
+import { readBoolean, readScore } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element } from '../formats/cib/xml.ts'
 import { makes } from './records.ts'
 

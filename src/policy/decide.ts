@@ -9,9 +9,9 @@
  * is its assigned node.
  */
 
-import { schedule, type Transition } from '../../gen/policy/graph.ts'
+import { isLocal, tiesBefore } from '../../gen/policy/graph/synapses.ts'
+import { schedule, type Transition } from '../../gen/policy/scheduler.ts'
 import type { Action, Resource, Work_ } from '../../gen/policy/state.ts'
-import { isLocal, tiesBefore } from '../../gen/policy/synapses.ts'
 import { type GraphAction, printDot } from '../formats/cib/print-graph.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { inputOf, type PolicyInput } from './input.ts'

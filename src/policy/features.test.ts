@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { stepsIn } from '../../gen/cluster/steps.ts'
-import { schedule } from '../../gen/policy/graph.ts'
+import { schedule } from '../../gen/policy/scheduler.ts'
 import { alter } from '../core/ops.ts'
 import { List } from '../core/value.ts'
 import { causeText } from './causes.ts'

@@ -1,5 +1,5 @@
 import type { Change, History, Outcome } from '../../gen/policy/cib.ts'
-import { isNegativeProbe } from '../../gen/policy/history.ts'
+import { isNegativeProbe } from '../../gen/policy/unpack/history.ts'
 import { List } from '../core/value.ts'
 import { readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'

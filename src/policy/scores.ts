@@ -1,4 +1,4 @@
-import { reasonsOf } from '../../gen/policy/preferences.ts'
+import { reasonsOf } from '../../gen/policy/assign/node-scores.ts'
 import type { Resource } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
 import { longName } from './names.ts'

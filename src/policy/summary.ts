@@ -1,4 +1,4 @@
-import { leaves } from '../../gen/policy/notices.ts'
+import { leaves } from '../../gen/policy/actions/notifications.ts'
 import type { Task, Work_ } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
 import { actionsFor, resourceAt, roleName } from './lookup.ts'

@@ -36,7 +36,7 @@ export function mutationText(results: readonly Outcome[], named: readonly NamedM
     ...listed('survived', results, ink),
     ...listed('undecided', results, ink),
     ...listed('looks equivalent', results, ink),
-    ...(named.length > 0 ? [ink.bold('mutants of spec/mutants')] : []),
+    ...(named.length > 0 ? [ink.bold('named mutants')] : []),
     ...named.map(one => `  ${one.caught ? ink.good('caught') : ink.bad('MISSED')} ${one.name} by ${one.by.join(', ')}`),
   ].join('\n')}\n`
 }

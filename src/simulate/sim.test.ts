@@ -72,7 +72,7 @@ describe('a simulated cluster', () => {
 
   test('records traces that the judge accepts, crashes and lost effects included', async () => {
     // Between a new ring and the last member's nodeinfo a node still shows the verdict of the old one, as corosync does.
-    const text = `use models/corosync: Three
+    const text = `use corosync/models/nodes: Three
       model Watched of Three {
         always oneQuorate: no a, b in alive:
           a.quorate and not a.syncing and b.quorate and not b.syncing and not (a.current meets b.current)

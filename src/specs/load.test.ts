@@ -28,7 +28,7 @@ describe('the specs of a few models', () => {
   test('an example is found by name, also beside another model, and is no part of the shipped specs', async () => {
     const { diagnostics, sources } = await loadModels(['Paxos', 'TwoPhase3'])
     expect(diagnostics).toEqual([])
-    expect(sources.map(one => one.file)).toEqual([`${examplesFolder}/paxos.mu`, 'spec/models/reference/two-phase.mu'])
+    expect(sources.map(one => one.file)).toEqual([`${examplesFolder}/paxos.mu`, 'spec/examples/two-phase.mu'])
     expect(models.has('Paxos')).toBe(false)
   })
   test('of several files, once each', async () => {

@@ -10,9 +10,9 @@ import { folderWith, said } from './testing/folder.ts'
 
 /** `types`, `Ring` and `Sync` are names of the library too, and votequorum uses their modules. */
 const overQuorum = {
-  'spec/types.mu': 'type Ring = { size: int }',
+  'spec/totem/types.mu': 'type Ring = { size: int }',
   'spec/deep/own.mu': `
-    use types: Ring  use muster/types: Regular
+    use totem/types: Ring  use muster/totem/types: Regular
     use muster / votequorum: Votequorum
     machine Sync {
       state { last: Ring = Ring(size: 0) }
@@ -37,19 +37,22 @@ describe('a project', () => {
     expect(machinesOf(program).get('Sync')?.module).toBe('deep/own')
     const linked = (await linkMachines(program))('Votequorum')
     expect(linked.step).toBe((await generatedMachines(['Votequorum'])).get('Votequorum')?.step)
-    expect(linked.sites[0]?.file).toBe('muster-ha/spec/votequorum.mu')
+    expect(linked.sites[0]?.file).toBe('muster-ha/spec/votequorum/votequorum.mu')
     expect(() => configureNode({ name: 'S', machines: [linked] }, 1)).toThrow('votes is required')
   })
 
   test('gets the models that it names, with their bases', async () => {
     const { program } = await specsOf({
-      'spec/a.mu': 'use models/corosync: Three\nmodel Two of Three { expect holds }',
+      'spec/a.mu': 'use corosync/models/nodes: Three\nmodel Two of Three { expect holds }',
     })
     expect(program && [...modelsOf(program).keys()].sort()).toEqual(['RingRules', 'Three', 'Two'])
   })
 
   test('is told in its own file of two machines with one name', async () => {
-    const { diagnostics } = await specsOf({ 'spec/a.mu': 'use muster/sync: Sync', 'spec/b.mu': 'machine Sync {}' })
+    const { diagnostics } = await specsOf({
+      'spec/a.mu': 'use muster/totem/sync: Sync',
+      'spec/b.mu': 'machine Sync {}',
+    })
     expect(diagnostics.filter(one => one.severity === 'error')).toMatchObject([
       { code: 'MU021', file: expect.stringMatching(/\/spec\/b\.mu$/) },
     ])

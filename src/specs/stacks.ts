@@ -3,10 +3,10 @@ import type { Stack } from '../core/stack.ts'
 import { provideWords } from './externs/words.ts'
 import { generatedMachines } from './generated.ts'
 
-/** The stack of `spec/corosync.mu`, lowest first; a test holds the two together. */
+/** The stack of `spec/corosync/stacks.mu`, lowest first; a test holds the two together. */
 export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 'Views', 'ViewFilter', 'Cfg']
 
-/** The stacks of `spec/satellite-nodes.mu`: a node of the ring that has satellites, and a satellite. */
+/** The stacks of `spec/satellite/stacks.mu`: a node of the ring that has satellites, and a satellite. */
 export const parentMachines = [...corosyncMachines, 'ParentWords', 'Parent']
 export const satelliteMachines = ['Satellite', 'Cpg', 'Cfg']
 
@@ -27,7 +27,7 @@ const resourceMachines = [
   'Executor',
 ]
 
-/** The stacks of `spec/cluster-nodes.mu`: nodes that run resources, without and with satellites. */
+/** The stacks of `spec/cluster/stacks.mu`: nodes that run resources, without and with satellites. */
 export const controllerMachines = [...corosyncMachines, ...resourceMachines]
 export const wholeMachines = [...parentMachines, ...resourceMachines]
 export const remoteMachines = [...satelliteMachines, 'RemoteExecutor', 'Executor']

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Evs } from '../../gen/evs.ts'
+import { Evs } from '../../gen/totem/evs.ts'
 import type { AnyMachine } from '../core/machine.ts'
 import type { Node } from '../core/stack.ts'
 import { setOf } from '../core/value.ts'

@@ -42,7 +42,7 @@ const maxInFlight = 4_096
 const maxCached = 64
 
 /**
- * Decodes datagrams into the messages of `spec/evs.mu`, in the order of the capture. It learns the address of each node from packets that
+ * Decodes datagrams into the messages of `spec/totem/evs.mu`, in the order of the capture. It learns the address of each node from packets that
  * name their sender. A capture on a router or bridge shows a datagram twice, inbound and outbound; the second copy counts as its arrival.
  * Memory is bounded, except for an entry for each address.
  */

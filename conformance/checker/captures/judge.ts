@@ -1,5 +1,5 @@
 /*
- * Checks a packet capture of Totem against the monitor in `spec/wire-laws.mu`. `decode` turns datagrams into messages, and `signals`
+ * Checks a packet capture of Totem against the monitor in `spec/totem/properties/wire.mu`. `decode` turns datagrams into messages, and `signals`
  * turns those into the monitor's inputs. `knet/` extracts the messages from knet frames. `judge-file` combines them for one file.
  */
 import {

@@ -89,7 +89,8 @@ describe('the laws of the wire', () => {
     expect(judgement).toMatchObject({ judgement: 'rejected', rejection: { law, packet: before.length } })
   })
   test('each is broken by some test', () => {
-    const text = readSources(path.join(packageRoot(), 'spec')).find(one => one.module === 'wire-laws')?.text ?? ''
+    const text =
+      readSources(path.join(packageRoot(), 'spec')).find(one => one.module === 'totem/properties/wire')?.text ?? ''
     const named = new Set([...text.matchAll(/assert (\w+):/g)].map(found => found[1]))
     // By construction the capture has no arrival that is not as it was sent: that is tried below.
     named.delete('arrivesAsSent')

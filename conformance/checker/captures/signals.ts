@@ -16,7 +16,7 @@ export interface SignalSource {
   readonly tally: Decoder['tally']
 }
 
-/** Converts datagrams to signals of `spec/wire-laws.mu`. Memory is bounded, except for an entry or two for each address. */
+/** Converts datagrams to signals of `spec/totem/properties/wire.mu`. Memory is bounded, except for an entry or two for each address. */
 export function signalSource(evs: AnyMachine): SignalSource {
   const { take, tally } = decoder(evs)
   const paths = new Map<string, number>()

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Evs } from '../../../gen/evs.ts'
+import { Evs } from '../../../gen/totem/evs.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'

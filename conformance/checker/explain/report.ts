@@ -1,5 +1,5 @@
 import pc from 'picocolors'
-import type { EvsState } from '../../../gen/evs.ts'
+import type { EvsState } from '../../../gen/totem/evs.ts'
 import { key, same } from '../../../src/core/value.ts'
 import { ringName } from '../../../src/runtime/ring/ring-name.ts'
 import { describeEndpoints, describeMessage, describeNodes } from '../captures/describe.ts'

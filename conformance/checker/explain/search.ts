@@ -1,5 +1,5 @@
-import type { Join, Token } from '../../../gen/evs.ts'
-import type { Body, Mcasted } from '../../../gen/types.ts'
+import type { Join, Token } from '../../../gen/totem/evs.ts'
+import type { Body, Mcasted } from '../../../gen/totem/types.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
 import { costs } from './costs.ts'

@@ -1,5 +1,5 @@
-import type { EvsState } from '../../../gen/evs.ts'
-import type { Body } from '../../../gen/types.ts'
+import type { EvsState } from '../../../gen/totem/evs.ts'
+import type { Body } from '../../../gen/totem/types.ts'
 import {
   type AnyMachine,
   Breach,

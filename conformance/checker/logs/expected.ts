@@ -1,4 +1,4 @@
-/** What each law of `spec/log-laws.mu` asks for, in the words of an operator. */
+/** What each law of `spec/totem/properties/logs.mu` asks for, in the words of an operator. */
 const expected: Readonly<Record<string, string>> = {
   speaksForItself: 'a ring sequence loaded with the nodeid of the node that wrote this log',
   ringSeqRises: 'a higher ring sequence than any this node logged before, also across restarts',

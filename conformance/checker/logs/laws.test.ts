@@ -229,7 +229,8 @@ describe('the laws of logs', () => {
     }
   })
   test('each is broken by some test, and has words of what is expected', () => {
-    const text = readSources(path.join(packageRoot(), 'spec')).find(one => one.module === 'log-laws')?.text ?? ''
+    const text =
+      readSources(path.join(packageRoot(), 'spec')).find(one => one.module === 'totem/properties/logs')?.text ?? ''
     const named = [...new Set([...text.matchAll(/assert (\w+):/g)].map(found => found[1] as string))].sort()
     const tested = new Set([...broken.map(([law]) => law), 'quorateHasVotes', 'votesMakeQuorate'])
     expect([...tested].sort()).toEqual(named)

@@ -41,7 +41,7 @@ const bySubsystem: ReadonlyMap<string, readonly Word[]> = new Map(
 )
 
 /**
- * Reads the lines of one log into the signals of `spec/log-laws.mu`. Whatever else they say is passed over; a line that
+ * Reads the lines of one log into the signals of `spec/totem/properties/logs.mu`. Whatever else they say is passed over; a line that
  * begins like one of those and is not is a fault, and so is one of another host.
  */
 export function listener(): {

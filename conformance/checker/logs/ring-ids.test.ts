@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LogLaws } from '../../../gen/log-laws.ts'
+import { LogLaws } from '../../../gen/totem/properties/logs.ts'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { survey } from '../../../src/logs/survey.ts'
 import { textOf } from '../../suites/logs/recorded.ts'

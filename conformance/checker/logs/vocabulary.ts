@@ -18,7 +18,7 @@ export interface Word {
   readonly says: (groups: readonly string[], short: boolean) => Named | null | undefined
 }
 
-/** As upstream numbers them; 1 is not in use. `Cause` of `spec/evs.mu`. */
+/** As upstream numbers them; 1 is not in use. `Cause` of `spec/totem/evs.mu`. */
 const causes: Readonly<Record<number, string>> = {
   0: 'ConsensusTimeout',
   2: 'TokenLostInOperational',

@@ -173,7 +173,12 @@ describe('validating a recorded run', () => {
       rejection: {
         node: 2,
         line: token.at,
-        site: { kind: 'when', file: 'spec/evs.mu', text: 'token.ring == ring', reason: 'a token of another ring' },
+        site: {
+          kind: 'when',
+          file: 'spec/totem/evs.mu',
+          text: 'token.ring == ring',
+          reason: 'a token of another ring',
+        },
       },
     })
   })
@@ -190,7 +195,7 @@ describe('validating a recorded run', () => {
     const judgement = judge(lines)
     expect(judgement).toMatchObject({
       judgement: 'rejected',
-      rejection: { line: at, site: { kind: 'assign', file: 'spec/votequorum.mu', field: 'quorum' } },
+      rejection: { line: at, site: { kind: 'assign', file: 'spec/votequorum/votequorum.mu', field: 'quorum' } },
     })
   })
 

@@ -1,5 +1,5 @@
 ---- MODULE Election ----
-(* Raft's leader election among three servers. Compare spec/models/reference/raft.mu. *)
+(* Raft's leader election among three servers. Compare spec/examples/raft.mu. *)
 EXTENDS Integers, FiniteSets
 CONSTANTS Terms, Reboots, Duplicates
 VARIABLES server, messages, reboots, duplicates

@@ -1,5 +1,5 @@
 ---- MODULE Lease ----
-(* A lease under clocks that drift, with countdown timers. Compare spec/models/reference/lease.mu.
+(* A lease under clocks that drift, with countdown timers. Compare spec/examples/lease.mu.
    Terms and Delay are in ticks. In one tick a clock goes on by Per units, give or take Drift. *)
 EXTENDS Integers, Bags
 CONSTANTS LenderTerm, BorrowerTerm, Delay, Per, Drift

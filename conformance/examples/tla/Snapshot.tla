@@ -1,5 +1,5 @@
 ---- MODULE Snapshot ----
-(* Chandy-Lamport snapshots of banks that pay each other coins. Compare spec/models/reference/snapshot.mu. *)
+(* Chandy-Lamport snapshots of banks that pay each other coins. Compare spec/examples/snapshot.mu. *)
 EXTENDS Integers, Sequences
 CONSTANT N
 VARIABLES coins, recorded, recording, inTransit, channel

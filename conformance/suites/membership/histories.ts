@@ -13,9 +13,9 @@ import type { Event, History } from './accept.ts'
  * multicasts one message in each view.
  */
 export const boundary = `
-use types: Ring, Multicast, Deliver, Regular, SyncDone
-use evs: Evs
-use totempg: Totempg
+use totem/types: Ring, Multicast, Deliver, Regular, SyncDone
+use totem/evs: Evs
+use totem/totempg: Totempg
 
 machine Caller {
   durable { said: int = 0 }

@@ -114,7 +114,7 @@ async function sameResult(ranks: number, command: string): Promise<RunResult> {
 /** Writes a model of two-phase commit with a property that only its last states violate, and returns the path. */
 function committing(folder: string, resources: number): string {
   const file = path.join(folder, 'committing.mu')
-  const text = `use models/reference/two-phase: TwoPhase3, Managing, Holding
+  const text = `use examples/two-phase: TwoPhase3, Managing, Holding
 model Committing of TwoPhase3 {
   nodes manager: 1 of Managing { resources: resources }
   nodes resources: ${resources} of Holding { manager: 1 }

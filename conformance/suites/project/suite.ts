@@ -111,13 +111,13 @@ cd ..`)
 }
 
 async function shippedSpecs(reader: Reader): Promise<void> {
-  reader.write('spec/votequorum.mu', 'machine {')
+  reader.write('spec/votequorum/votequorum.mu', 'machine {')
   await reader.run(`npx muster test # exit 4
 npx muster check ${examples}/two-nodes.conf --faults 1 # exit 1
 npx muster check ${examples}/cib/endless.xml # exit 1
 npx muster conform ${examples}/logs/lost-link.log
 npx muster conform node_modules/muster-ha/traces/split-and-heal.accepted.jsonl`)
-  reader.expectOutput('spec/votequorum.mu\nBOTH KEEP QUORUM\nendless.xml\nleft uncleanly\naccepted')
+  reader.expectOutput('spec/votequorum/votequorum.mu\nBOTH KEEP QUORUM\nendless.xml\nleft uncleanly\naccepted')
 }
 
 async function extension(reader: Reader): Promise<void> {

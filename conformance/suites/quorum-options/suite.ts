@@ -115,7 +115,7 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
 
 async function muster(text: string): Promise<string> {
   const { conf } = readCorosyncConf(text, 'corosync.conf')
-  const { Votequorum: votequorum } = await import('../../../gen/votequorum.ts')
+  const { Votequorum: votequorum } = await import('../../../gen/votequorum/votequorum.ts')
   const node = conf && votequorumNode(conf, votequorum, 2, 'AtOnce')
   if (!node) return refused
   const cluster = quorumCluster()

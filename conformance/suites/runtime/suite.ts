@@ -119,11 +119,11 @@ async function silence(folder: Folder): Promise<void> {
   await Promise.all([two.prints('{"kind":"Broke","peer":1}'), one.prints('connected to node 2')])
 }
 
-const overQuorum = `use muster/evs: Evs
-use muster/totempg: Totempg
-use muster/sync: Sync
-use muster/cpg: Cpg
-use muster/votequorum: Votequorum, QuorumChanged
+const overQuorum = `use muster/totem/evs: Evs
+use muster/totem/totempg: Totempg
+use muster/totem/sync: Sync
+use muster/groups/cpg: Cpg
+use muster/votequorum/votequorum: Votequorum, QuorumChanged
 message Follow
 signal Led(leader: Node)
 machine Mine {

@@ -7,10 +7,10 @@ import { knownSeeds } from './known-seeds.ts'
 
 const suite = 'simulation-mutants'
 const files = [
-  'spec/mutants/attributes.mu',
-  'spec/mutants/cluster.mu',
-  'spec/mutants/ticket.mu',
-  'spec/mutants/sites.mu',
+  'spec/cluster/mutants/attributes.mu',
+  'spec/cluster/mutants/controller.mu',
+  'spec/ticket/mutants/ticket.mu',
+  'spec/ticket/mutants/sites.mu',
 ]
 /** So many are found at least. */
 const pinned = Object.keys(knownSeeds).length

@@ -1,6 +1,6 @@
 /**
  * The reference models as Promela: one process, one `d_step` a transition, variables packed into bits, so that SPIN's state
- * graph is that of the models in spec/models/reference and its counts can be compared one to one.
+ * graph is that of the models in spec/examples and its counts can be compared one to one.
  */
 
 /** Two-phase commit with `resources` resource managers. Messages are never removed from the network. */

@@ -4,7 +4,7 @@ import { type SuiteResult, skipped } from '../suite.ts'
 import { raft, twoPhase } from './promela.ts'
 import { missingForSpin, verifier } from './spin.ts'
 
-/** The reference models in Promela, by the names that they have in spec/models/reference. */
+/** The reference models in Promela, by the names that they have in spec/examples. */
 export const references: Readonly<Record<string, string>> = {
   TwoPhase3: twoPhase(3),
   TwoPhase5: twoPhase(5),

@@ -5,12 +5,12 @@ export const variants: Source = {
   module: 'models/for-tlc',
   file: 'conformance/suites/tla/variants.ts',
   text: `
-use models/evs: Evs2Lossy, Evs2Duplicating, Evs2Crash, Evs2Reboot, Evs2Split
-use models/reference/raft: Raft3211, Electing
-use models/corosync: Two, TwoCrash
-use models/evs-formed: Formed3Two, Formed3Duplicating, Formed4, Formed3Lossy
-use models/evs-live: Live3Crash
-use types: Regular, Multicast, Deliver
+use totem/models/evs: Evs2Lossy, Evs2Duplicating, Evs2Crash, Evs2Reboot, Evs2Split
+use examples/raft: Raft3211, Electing
+use corosync/models/nodes: Two, TwoCrash
+use totem/models/evs-formed: Formed3Two, Formed3Duplicating, Formed4, Formed3Lossy
+use totem/models/evs-live: Live3Crash
+use totem/types: Regular, Multicast, Deliver
 
 // ---------------------------------------------------------------- the shipped ones, smaller
 

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../models/cluster-edits.ts'
+export * from '../../cluster/models/edits.ts'

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../models/drills.ts'
+export * from '../../totem/models/simulated.ts'

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../models/fence-history.ts'
+export * from '../../cluster/models/fence-history.ts'

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../models/registry.ts'
+export * from '../../ticket/models/registry.ts'

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../policy/assign.ts'
+export * from '../../policy/assign/assign.ts'

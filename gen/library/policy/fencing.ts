@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../policy/fencing.ts'
+export * from '../../policy/actions/fencing.ts'

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../policy/health.ts'
+export * from '../../policy/constraints/health.ts'

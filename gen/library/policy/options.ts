@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../policy/options.ts'
+export * from '../../policy/unpack/options.ts'

@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../policy/ranking.ts'
+export * from '../../policy/assign/ranking.ts'

@@ -9,7 +9,7 @@
  * run it.
  */
 
-import { schedule } from '../../../gen/policy/graph.ts'
+import { schedule } from '../../../gen/policy/scheduler.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Verdict } from '../../explore/results/report.ts'
 import { repeatedIds } from '../../formats/cib/repeated-ids.ts'

@@ -1,5 +1,5 @@
-import { optionsOf, unarmed } from '../../../gen/policy/options.ts'
-import { readMs, readBoolean } from '../../formats/cib/data-types.ts'
+import { optionsOf, unarmed } from '../../../gen/policy/unpack/options.ts'
+import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
 import { devicesOf, isReal } from '../../policy/devices.ts'
 import {
   type ConfiguredResource,

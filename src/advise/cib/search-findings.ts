@@ -1,4 +1,4 @@
-import { isMet } from '../../../gen/survival/promises.ts'
+import { isMet } from '../../../gen/survival/properties.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { candidatesFor } from './candidates.ts'
 import { eventText } from './event-text.ts'

@@ -1,5 +1,5 @@
+import { oppositesIn } from '../../../gen/policy/constraints/unowned.ts'
 import { promoted } from '../../../gen/policy/state.ts'
-import { oppositesIn } from '../../../gen/policy/unowned.ts'
 import { readBoolean } from '../../formats/cib/data-types.ts'
 import { readTicketName } from '../../formats/cib/ticket-name.ts'
 import type { Element } from '../../formats/cib/xml.ts'

@@ -1,6 +1,6 @@
-import { optionsOf } from '../../../gen/policy/options.ts'
+import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { isRepair } from '../../../gen/survival/faults.ts'
-import { isMet } from '../../../gen/survival/promises.ts'
+import { isMet } from '../../../gen/survival/properties.ts'
 import type { Change } from './changes.ts'
 import type { SearchResults } from './search/cluster-search.ts'
 import { type Counterexample, faultsIn } from './search/counterexamples.ts'

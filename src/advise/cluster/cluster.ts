@@ -1,4 +1,4 @@
-import { optionsOf } from '../../../gen/policy/options.ts'
+import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { Given, SbdFile } from '../../formats/sbd.ts'

@@ -176,7 +176,7 @@ function counterexamplesOf(
   })
 }
 
-/** The conditions that take a value on this trace that they never take in the baseline. Machines under `models/` are ignored. */
+/** The conditions that take a value on this trace that they never take in the baseline. Machines of models are ignored. */
 function unusualConditions(trace: ConcreteTrace, baseline: Report | undefined): CauseLine[] {
   const machines = new Map<string, AnyMachine>()
   for (const { stack } of trace.parts.model.nodes)

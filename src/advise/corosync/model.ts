@@ -92,8 +92,8 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
 `,
   )
   const used = [
-    ...(leaves ? ['use types: Leave', 'use votequorum: ShutDown'] : []),
-    ...(commands > 0 ? ['use votequorum: SetExpectedVotes, CancelWaitForAll'] : []),
+    ...(leaves ? ['use totem/types: Leave', 'use votequorum/votequorum: ShutDown'] : []),
+    ...(commands > 0 ? ['use votequorum/votequorum: SetExpectedVotes, CancelWaitForAll'] : []),
   ]
   return {
     text: `${[...used, ...uses].join('\n')}\n\n${models.join('\n')}`,
@@ -117,7 +117,11 @@ interface ModelFragments {
 
 function withoutDevice(nodes: number, settings: readonly string[]): ModelFragments {
   return {
-    uses: ['use types: Regular, Multicast, Deliver', 'use sync: Speak', 'use models/conf: Conf, Options, Voting'],
+    uses: [
+      'use totem/types: Regular, Multicast, Deliver',
+      'use totem/sync: Speak',
+      'use votequorum/models/conf: Conf, Options, Voting',
+    ],
     bases: { options: 'Options', conf: 'Conf' },
     groups: [`nodes ${nodes} of Voting {\n    ${settings.join(',\n    ')}\n  }`],
     views: 'Regular, Multicast, Deliver',
@@ -142,9 +146,9 @@ function withDevice(
   const stack = `DeviceClient { ${client} },\n    Votequorum {\n${own}\n    }`
   return {
     uses: [
-      'use sync: Speak',
-      'use votequorum: Device',
-      `use models/conf-device: ${conf}, DeviceOptions, VotingWithDevice, Arbiters, Met, Say, Hear, LoseArbiter`,
+      'use totem/sync: Speak',
+      'use votequorum/votequorum: Device',
+      `use votequorum/models/conf-device: ${conf}, DeviceOptions, VotingWithDevice, Arbiters, Met, Say, Hear, LoseArbiter`,
     ],
     bases: { options: 'DeviceOptions', conf },
     groups: [`nodes members: ${nodes} of VotingWithDevice {\n    ${stack}\n  }`, 'nodes arbiter: 1 of Arbiters'],

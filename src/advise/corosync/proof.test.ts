@@ -48,7 +48,7 @@ describe('the proof of a configuration', () => {
   it('fails for a broken quorum of half the votes', async () => {
     const spec = mkdtempSync(path.join(tmpdir(), 'muster-spec-'))
     cpSync(path.join(packageRoot(), 'spec'), spec, { recursive: true })
-    const file = path.join(spec, 'votequorum.mu')
+    const file = path.join(spec, 'votequorum/votequorum.mu')
     const text = readFileSync(file, 'utf8')
     const broken = text.replace(
       'max((most + 2) div 2, (total() + 2) div 2)',

@@ -61,12 +61,12 @@ export function traceAlong(model: ClosedModel, path: readonly number[]): Concret
   return { parts: space.parts, first: choice?.next ?? first, steps }
 }
 
-/** Returns a function that evaluates `status` of `models/conf` for each running node. Without a provider there is no status. */
+/** Returns a function that evaluates `status` of `votequorum/models/conf` for each running node. Without a provider there is no status. */
 function statusOf(program: TProgram): (parts: Parts, state: Int32Array, ids: readonly NodeId[]) => NodeStatus[] {
-  const models = program.modules.get('models/conf')
+  const models = program.modules.get('votequorum/models/conf')
   if (!models) return () => []
   const fn = models.fns.find(one => one.name === 'status')
-  if (!fn) throw new TypeError('models/conf has no fn status')
+  if (!fn) throw new TypeError('votequorum/models/conf has no fn status')
   const calls: TExpr[] = []
   return (parts, state, ids) => {
     const view = viewOf(parts, state)

@@ -1,5 +1,5 @@
-import { HearShape, MetShape, SayShape } from '../../../gen/models/conf-device.ts'
-import { DeliverShape, MulticastShape, RegularShape } from '../../../gen/types.ts'
+import { DeliverShape, MulticastShape, RegularShape } from '../../../gen/totem/types.ts'
+import { HearShape, MetShape, SayShape } from '../../../gen/votequorum/models/conf-device.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'

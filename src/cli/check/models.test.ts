@@ -46,7 +46,7 @@ const mutants = thorough
   ? all.filter(({ name }) => nightly || !slow.includes(name))
   : all.filter(({ name }) => quick.includes(name))
 
-describe('the mutants of spec/mutants', () => {
+describe('the named mutants', () => {
   test('include at least as many as the quick selection', () =>
     expect(mutants.length).toBeGreaterThanOrEqual(quick.length))
   test('all change text that their machine still has', () => {

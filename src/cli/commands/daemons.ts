@@ -90,7 +90,7 @@ export const cluster: Verb = new Verb(
   .option('--simulate', 'run in simulated time with simulated agents; without --config and --cib, random clusters')
   .option('--runs <n>', 'with --simulate: number of consecutive seeds (default: 100)', wholeNumber)
   .option('--logs', 'with --simulate: print the logs of the last run')
-  .option('--mutant <name>', 'with --simulate: run with this protocol fault from spec/mutants')
+  .option('--mutant <name>', 'with --simulate: run with this named mutant of the shipped specs')
   .option(...json)
   .action(async (options, verb) => {
     if (options.simulate) return setExitCode((await import('../cluster/simulate.ts')).run(options))

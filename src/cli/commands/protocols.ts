@@ -57,7 +57,11 @@ export const gen: Verb = new Verb(
     ),
   )
 
-export const fmt: Verb = new Verb('fmt [files...]', "format specs (default: the project's)", 'muster fmt spec/evs.mu')
+export const fmt: Verb = new Verb(
+  'fmt [files...]',
+  "format specs (default: the project's)",
+  'muster fmt spec/totem/evs.mu',
+)
   .option('--check', 'write nothing; list unformatted files and exit 1 if there are any')
   .action(async (files, options) => setExitCode((await import('../fmt.ts')).run(files, options)))
 

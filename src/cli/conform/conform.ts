@@ -113,7 +113,7 @@ async function conformLogFiles(
   sources: InputSources = { files: [], reports: [] },
 ): Promise<number> {
   // Load only the monitor for logs: type-checking all shipped specs takes longer than reading most logs.
-  const laws = () => readSources(shippedFolder()).filter(one => one.module === 'log-laws')
+  const laws = () => readSources(shippedFolder()).filter(one => one.module === 'totem/properties/logs')
   const program = programOf(
     await (options.spec === undefined ? loadUsed(shippedFolder(), ...laws()) : loadSpecs(options.spec)),
   )

@@ -30,7 +30,7 @@ describe('muster gen', () => {
   test('writes everything once, finds what was edited, missing or left over, and leaves alone what is not ours', () => {
     expect(brought(folder, files, false)).toBe(0)
     const text = readFileSync(path.join(folder, 'types.ts'), 'utf8')
-    expect(readFileSync(path.join(folder, 'models/reference/raft.ts'), 'utf8')).toContain('export const Raft')
+    expect(readFileSync(path.join(folder, 'examples/raft.ts'), 'utf8')).toContain('export const Raft')
     writeFileSync(path.join(folder, 'types.ts'), `${text}// a word\n`)
     rmSync(path.join(folder, 'votequorum.md'))
     mkdirSync(path.join(folder, 'old'))

@@ -186,7 +186,7 @@ function killedBy(was: Report, is: Report): string | undefined {
   return unseen === undefined ? undefined : `never reached: ${unseen}`
 }
 
-/** The mutants of spec/mutants that belong to these machines: each must be caught by the property that it names. */
+/** The named mutants that belong to these machines: each must be caught by the property that it names. */
 async function namedMutants(
   program: TProgram,
   sources: readonly Source[],

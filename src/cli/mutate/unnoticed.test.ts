@@ -11,8 +11,8 @@ import { closure, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
 import { thorough } from '../../testing/random.ts'
 
 /** Each half of `RepeatedTokensCount`, which together are noticed by `Deaths`. */
-const halves = `use evs: Evs
-  use models/drills-rules: Deaths
+const halves = `use totem/evs: Evs
+  use totem/models/simulated-rules: Deaths
   mutant RepeatsOnly of Evs on Deaths {
     change \`when token.hop > myHop else "a token seen before"\` to \`if token.hop <= myHop { arm tokenLost }
       when token.hop > myHop else "a token seen before"\`
@@ -26,7 +26,7 @@ const halves = `use evs: Evs
 const { sources: all } = await loadSpecs()
 const sources = closure(
   all,
-  all.filter(one => ['models/drills-rules', 'models/evs'].includes(one.module)),
+  all.filter(one => ['totem/models/simulated-rules', 'totem/models/evs'].includes(one.module)),
 )
 const { program } = check([...sources, { module: 'mutants/halves', file: 'halves.mu', text: halves }])
 const mutantOf = (name: string) =>

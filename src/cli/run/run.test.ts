@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import { expect, test } from 'vitest'
-import { Evs } from '../../../gen/evs.ts'
+import { Evs } from '../../../gen/totem/evs.ts'
 import { byName, largestMessage } from '../../core/codec.ts'
 import { example, spec } from '../../runtime/model/testing/examples.ts'
 import { muster } from '../../testing/muster.ts'

@@ -34,7 +34,7 @@ function functionName(fn: TFn, module: Module): string {
   })
 }
 
-/** The prefix for the names of a spec module: `models/view-filter` gives `view_filter`. */
+/** The prefix for the names of a spec module: `groups/models/view-filter` gives `view_filter`. */
 function prefixOf(module: string): string {
   return (module.split('/').at(-1) ?? '').replaceAll('-', '_')
 }

@@ -71,11 +71,12 @@ describe('a model as a TLA+ module', () => {
     const all = modelsIn(shipped).filter(one => !isSupported(one, shipped))
     // All of these run the controller's machines, or have clocks.
     const ofFaults = [
-      'cluster-faults cluster-edits cluster-words attributes migration fence-history watchdog unowned registry',
-      'ticket-convergence site-outages remote-fencing',
+      ['cluster', 'combined-faults edits fragmentation attributes migration fence-history watchdog unowned'],
+      ['cluster', 'remote-fencing'],
+      ['ticket', 'registry convergence site-outages'],
     ]
-      .flatMap(names => names.split(' '))
-      .flatMap(name => shipped.modules.get(`models/${name}`)?.models ?? [])
+      .flatMap(([folder, names]) => names.split(' ').map(name => `${folder}/models/${name}`))
+      .flatMap(name => shipped.modules.get(name)?.models ?? [])
     const refused = all.filter(one => !ofFaults.includes(one))
     expect(all.length - refused.length).toBe(ofFaults.length)
     expect(refused.map(one => one.name).sort()).toEqual([

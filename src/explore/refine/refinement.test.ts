@@ -171,7 +171,7 @@ describe('refinement', () => {
   })
 
   test('two-phase commit implements transaction commit, unless it commits early; also under symmetry', () => {
-    const read = (name: string) => readFileSync(`spec/models/reference/${name}.mu`, 'utf8')
+    const read = (name: string) => readFileSync(`spec/examples/${name}.mu`, 'utf8')
     const text = read('two-phase') + read('transaction-commit').replace(/^use .*/m, '')
     expect(checked(closedOf(text)).verdict).toBe('holds')
     const early = closedOf(text.replace('prepared == config.resources', 'prepared != {}'))

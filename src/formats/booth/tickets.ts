@@ -1,4 +1,4 @@
-import { renewalOf as renewal, triesFit } from '../../../gen/ticket.ts'
+import { renewalOf as renewal, triesFit } from '../../../gen/ticket/ticket.ts'
 import type { Span } from '../../core/diagnostic.ts'
 import { areWeights, prerequisiteError, readCount, readTime, wordsOf } from './values.ts'
 

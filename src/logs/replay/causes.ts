@@ -1,4 +1,4 @@
-import { wishesOf } from '../../../gen/policy/colocations.ts'
+import { wishesOf } from '../../../gen/policy/constraints/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { relaxOrder } from '../../advise/cib/candidates.ts'
 import { isEssential } from '../../advise/cib/designs.ts'

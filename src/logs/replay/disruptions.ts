@@ -1,5 +1,5 @@
-import { failuresOn } from '../../../gen/policy/failures.ts'
 import { current, promoted } from '../../../gen/policy/state.ts'
+import { failuresOn } from '../../../gen/policy/unpack/failures.ts'
 import type { Decision } from '../../policy/decide.ts'
 import { allPrimitives, hostAt, hostName, lineage, resourceAt } from '../../policy/lookup.ts'
 import { longName } from '../../policy/names.ts'

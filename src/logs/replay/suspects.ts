@@ -1,6 +1,6 @@
-import { failuresOn, isTired } from '../../../gen/policy/failures.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Pull, promoted, type Spot } from '../../../gen/policy/state.ts'
+import { failuresOn, isTired } from '../../../gen/policy/unpack/failures.ts'
 import { agentManaged } from '../../advise/cib/agent-managed.ts'
 import { clearAdvice } from '../../advise/cib/leftovers.ts'
 import { shellWord } from '../../core/shell.ts'

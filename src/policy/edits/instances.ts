@@ -1,6 +1,6 @@
-import { found } from '../../../gen/policy/graph.ts'
-import { withHistory } from '../../../gen/policy/history.ts'
+import { found } from '../../../gen/policy/scheduler.ts'
 import type { Resource, Work_ } from '../../../gen/policy/state.ts'
+import { withHistory } from '../../../gen/policy/unpack/history.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../input.ts'

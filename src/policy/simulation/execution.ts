@@ -1,5 +1,5 @@
-import type { Synapse } from '../../../gen/policy/graph.ts'
-import { type Cue, CueShape, rehearsed } from '../../../gen/policy/rehearsal.ts'
+import type { Synapse } from '../../../gen/policy/scheduler.ts'
+import { type Cue, CueShape, rehearsed } from '../../../gen/policy/simulation.ts'
 import type { Action } from '../../../gen/policy/state.ts'
 import { List } from '../../core/value.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'

@@ -1,4 +1,4 @@
-import { worth } from '../../../gen/policy/health.ts'
+import { worth } from '../../../gen/policy/constraints/health.ts'
 import type { Host, Work_ } from '../../../gen/policy/state.ts'
 import { merged, nobody, word } from '../../../gen/policy/values.ts'
 import { readingOf } from '../records.ts'

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../../gen/policy/cib.ts'
-import { ageOf, masked, pending, type Reading_ } from '../../../gen/policy/outcomes.ts'
 import { promoted, type Resource, started, stopped, topOf, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { ageOf, masked, pending, type Reading_ } from '../../../gen/policy/unpack/operations.ts'
 import { exitText } from '../exit-codes.ts'
 import { elementOf } from '../graph/configuration.ts'
 import { grouped, hostAt, hostName, resourceAt, roleName } from '../lookup.ts'

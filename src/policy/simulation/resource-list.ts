@@ -1,6 +1,6 @@
-import { active } from '../../../gen/policy/actions.ts'
-import { instances } from '../../../gen/policy/resources.ts'
+import { active } from '../../../gen/policy/actions/actions.ts'
 import { current, promoted, roleOf, stopped, unknown_, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { instances } from '../../../gen/policy/unpack/resources.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { replicaAddress } from '../graph/attributes.ts'
 import { grouped, hostAt, primitivesOf, resourceAt } from '../lookup.ts'

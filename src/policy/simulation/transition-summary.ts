@@ -1,3 +1,4 @@
+import { age } from '../../../gen/policy/graph/synapses.ts'
 import {
   type Action,
   current,
@@ -8,7 +9,6 @@ import {
   type Task,
   type Work_,
 } from '../../../gen/policy/state.ts'
-import { age } from '../../../gen/policy/synapses.ts'
 import { causeText } from '../causes.ts'
 import type { Decision } from '../decide.ts'
 import { fenceAction } from '../graph/fencing.ts'

@@ -1,5 +1,5 @@
-import { wishesOf } from '../../../gen/policy/colocations.ts'
-import { reasonsOf } from '../../../gen/policy/preferences.ts'
+import { reasonsOf } from '../../../gen/policy/assign/node-scores.ts'
+import { wishesOf } from '../../../gen/policy/constraints/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import type { Work_ } from '../../../gen/policy/state.ts'
 import { grouped, hostAt, lineage, memoised, primitivesOf, resourceAt } from '../lookup.ts'

@@ -1,5 +1,5 @@
-import { unarmed } from '../../../gen/policy/options.ts'
 import { current, promoted, stopped, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { unarmed } from '../../../gen/policy/unpack/options.ts'
 import { causeText } from '../causes.ts'
 import type { Decision } from '../decide.ts'
 import { actionsFor, grouped, hostAt, hostName, launcherOf, lineage, memoised, resourceAt } from '../lookup.ts'

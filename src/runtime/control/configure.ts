@@ -12,17 +12,17 @@ import { usableKnet } from '../ring/knet/settings.ts'
 /** The values of a machine's `config` fields, by name. An unset option is `null`. */
 export type MachineConfig = Readonly<Record<string, Value>>
 
-/** The group with views that a node takes part in (`spec/views.mu`). */
+/** The group with views that a node takes part in (`spec/groups/views.mu`). */
 export interface ViewGroup {
   /** 1 to 114 bytes of UTF-8; the same on all nodes that take part. */
   readonly group: string
   /** The participating nodes, if not all nodes of the ring participate. The list must be the same on each of them. */
   readonly participants?: readonly NodeId[]
 }
-/** When a member of a new ring multicasts its votes: `Speaking` of `spec/votequorum.mu`. */
+/** When a member of a new ring multicasts its votes: `Speaking` of `spec/votequorum/votequorum.mu`. */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
-/** Whether a node follows votequorum(5) or corosync 3.1 where they differ: `Promises` of `spec/votequorum.mu`. */
+/** Whether a node follows votequorum(5) or corosync 3.1 where they differ: `Promises` of `spec/votequorum/votequorum.mu`. */
 export type Promises = 'Manual' | 'Corosync31'
 
 /**
@@ -93,7 +93,7 @@ export function packetSizes({ totem, spans }: CorosyncConf): Readonly<Record<'kn
   return { udpu, knet: spans.has('totem.netmtu') ? udpu : largestUdp - envelopeBytes }
 }
 
-/** The quorum options that a reload may change: the fields of `Settings` in `spec/votequorum.mu`, in their order. */
+/** The quorum options that a reload may change: the fields of `Settings` in `spec/votequorum/votequorum.mu`, in their order. */
 export function settingsOf({ quorum, nodes }: CorosyncConf): MachineConfig {
   return {
     votes: mapOf(nodes.map(node => [node.id, node.votes] as const)),

@@ -1,4 +1,4 @@
-import type { KillOrdered, ReloadOrdered, ShutdownAnnounced, ShutdownVetoed } from '../../../gen/cfg.ts'
+import type { KillOrdered, ReloadOrdered, ShutdownAnnounced, ShutdownVetoed } from '../../../gen/corosync/cfg.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'

@@ -14,7 +14,7 @@ import { ringName } from '../ring/ring-name.ts'
 import { type Answer, submitAll } from './answers.ts'
 import type { Listener } from './listeners.ts'
 
-/** Connects this node's clients of process groups to `spec/cpg.mu`. */
+/** Connects this node's clients of process groups to `spec/groups/cpg.mu`. */
 export interface Groups extends Listener {
   /** Answers a client's request. The events that it causes are sent to the affected clients. */
   readonly ask: (client: number, request: GroupRequest) => Json

@@ -1,4 +1,4 @@
-import type { NodeState as MemberState, QuorumReported, VotesReported } from '../../../gen/votequorum.ts'
+import type { NodeState as MemberState, QuorumReported, VotesReported } from '../../../gen/votequorum/votequorum.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { type Node, type NodeState, nodeStep } from '../../core/stack.ts'
 import { rec, type SortedSet } from '../../core/value.ts'
@@ -37,7 +37,7 @@ export interface QuorumMember {
   readonly device?: { readonly alive: boolean; readonly castsVote: boolean; readonly masterWins: boolean }
 }
 
-/** The answer to `GetInfo` of `spec/votequorum.mu`. */
+/** The answer to `GetInfo` of `spec/votequorum/votequorum.mu`. */
 export interface QuorumInfo {
   readonly state: MemberState
   readonly quorate: boolean

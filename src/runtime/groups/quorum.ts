@@ -8,7 +8,7 @@ import { refusalOf } from './answers.ts'
 import type { Listener } from './listeners.ts'
 import type { QuorumStatus, ShownRing } from './quorum-info.ts'
 
-/** Connects this node's clients of votequorum, which are operators and the daemon of a quorum device, to `spec/votequorum.mu`. */
+/** Connects this node's clients of votequorum, which are operators and the daemon of a quorum device, to `spec/votequorum/votequorum.mu`. */
 export interface Quorum extends Listener {
   readonly ask: (client: number, request: QuorumRequest) => Json | Promise<Json>
   /** Sends a signal, and returns the answer that the machine gives in the same step. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import { ringOfLineage } from '../ring/ring-name.ts'
 
-/** These types mirror the fields of `spec/types.mu` that are shown to users and clients. */
+/** These types mirror the fields of `spec/totem/types.mu` that are shown to users and clients. */
 export interface Stamp {
   readonly ring: { readonly rep: NodeId; readonly seq: number }
   readonly round: number
@@ -17,7 +17,7 @@ export interface View {
   readonly left: Iterable<NodeId>
 }
 
-/** A membership event for a process (`Event` of `spec/view-filter.mu`). */
+/** A membership event for a process (`Event` of `spec/groups/view-filter.mu`). */
 export type ViewEvent =
   | { readonly kind: 'Nodes'; readonly members: Iterable<NodeId> }
   | { readonly kind: 'QuorumIs'; readonly quorate: boolean }
@@ -25,7 +25,7 @@ export type ViewEvent =
   | { readonly kind: 'Blocks'; readonly reason: string }
   | { readonly kind: 'Evicts'; readonly view: View; readonly cause: string }
 
-/** Why no view is installed (`Reason` of `spec/view-filter.mu`). */
+/** Why no view is installed (`Reason` of `spec/groups/view-filter.mu`). */
 export const reasons: Readonly<Record<string, string>> = {
   NoQuorum: 'no-quorum',
   SeveralDirty: 'several-dirty',

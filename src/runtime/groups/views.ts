@@ -10,7 +10,7 @@ import { type Answer, refusalOf, submitAll } from './answers.ts'
 import type { Listener } from './listeners.ts'
 import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
 
-/** Connects this node's process in the group with views to `spec/views.mu`. */
+/** Connects this node's process in the group with views to `spec/groups/views.mu`. */
 export interface Views extends Listener {
   /** Answers a client's request. The events that it causes are sent to the affected client. */
   readonly ask: (client: number, request: ViewRequest) => Json

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Evs } from '../../../gen/evs.ts'
+import { Evs } from '../../../gen/totem/evs.ts'
 import type { AnyMachine } from '../../core/machine.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { List } from '../../core/value.ts'

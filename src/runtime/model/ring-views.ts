@@ -1,5 +1,5 @@
-import { Evs } from '../../../gen/evs.ts'
-import type { Delivered, Installed } from '../../../gen/types.ts'
+import { Evs } from '../../../gen/totem/evs.ts'
+import type { Delivered, Installed } from '../../../gen/totem/types.ts'
 import { byName, jsonCodec, parseNamed } from '../../core/codec.ts'
 import { textOf } from '../../core/json.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
@@ -7,7 +7,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { Node, NodeStep } from '../../core/stack.ts'
 import { List, rec, setOf } from '../../core/value.ts'
 import { PortError } from '../host/host.ts'
-import { signalOf, outputSignals } from '../host/signals.ts'
+import { outputSignals, signalOf } from '../host/signals.ts'
 import { messageOf } from './errors.ts'
 
 /** The signals between a stack and the membership under it (src/docs/reference/language.md, "Views"). */
@@ -18,7 +18,7 @@ export interface ViewSignals {
   readonly turns?: RecordShape
 }
 
-/** A model with `views` assumes a membership under its stack. On real nodes that is the ring of `spec/evs.mu`. */
+/** A model with `views` assumes a membership under its stack. On real nodes that is the ring of `spec/totem/evs.mu`. */
 export function ringNode(self: NodeId, ids: readonly NodeId[]): Node {
   const made = Evs.configure(self, { peers: setOf(ids) })
   if ('refused' in made) throw new TypeError(made.refused.join('; '))

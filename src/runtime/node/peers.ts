@@ -1,4 +1,4 @@
-import type { Listing, PeersAre } from '../../../gen/nodelist.ts'
+import type { Listing, PeersAre } from '../../../gen/cluster/nodelist.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { rec, type SortedSet, same, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'

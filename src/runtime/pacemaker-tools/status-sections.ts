@@ -1,4 +1,4 @@
-import { active } from '../../../gen/policy/actions.ts'
+import { active } from '../../../gen/policy/actions/actions.ts'
 import { type Resource, started, stopped, topOf, unpromoted } from '../../../gen/policy/state.ts'
 import { merged, nobody, time } from '../../../gen/policy/values.ts'
 import { type Tag, tag } from '../../formats/cib/print-xml.ts'

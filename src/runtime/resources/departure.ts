@@ -1,6 +1,6 @@
 import path from 'node:path'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { departureOf } from '../../../gen/cluster/departure.ts'
-import type { ControllerState } from '../../../gen/cluster.ts'
 import { setOf } from '../../core/value.ts'
 import { departureFile, printDeparture } from '../daemon/departure-record.ts'
 import type { Listener } from '../groups/listeners.ts'

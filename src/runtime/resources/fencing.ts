@@ -1,3 +1,4 @@
+import type { Announced, Obey } from '../../../gen/cluster/controller.ts'
 import { levelsOf, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
 import type {
@@ -8,7 +9,6 @@ import type {
   Shoot,
   Survey,
 } from '../../../gen/cluster/fencer.ts'
-import type { Announced, Obey } from '../../../gen/cluster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'

@@ -1,5 +1,5 @@
+import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/controller.ts'
 import { failed, type Instance } from '../../../gen/cluster/outcomes.ts'
-import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'

@@ -1,6 +1,6 @@
+import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster/controller.ts'
 import { EditLogShape, noEdits } from '../../../gen/cluster/edits.ts'
 import { StoredShape } from '../../../gen/cluster/replication.ts'
-import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'

@@ -1,6 +1,6 @@
+import { type ControllerState, ringNodesOf } from '../../../gen/cluster/controller.ts'
+import type { Amend, Deferred, Listing, Obstacle } from '../../../gen/cluster/nodelist.ts'
 import { rosterOf } from '../../../gen/cluster/roster.ts'
-import { type ControllerState, ringNodesOf } from '../../../gen/cluster.ts'
-import type { Amend, Deferred, Listing, Obstacle } from '../../../gen/nodelist.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'

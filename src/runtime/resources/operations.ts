@@ -1,6 +1,6 @@
+import type { Cluster } from '../../../gen/cluster/controller.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
-import type { Cluster } from '../../../gen/cluster.ts'
-import { attributesOf } from '../../../gen/policy/hosts.ts'
+import { attributesOf } from '../../../gen/policy/unpack/nodes.ts'
 import { type About, nobody } from '../../../gen/policy/values.ts'
 import { childrenOf } from '../../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from '../../policy/document.ts'

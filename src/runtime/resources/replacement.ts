@@ -1,5 +1,5 @@
+import type { Cluster } from '../../../gen/cluster/controller.ts'
 import { runs } from '../../../gen/cluster/outcomes.ts'
-import type { Cluster } from '../../../gen/cluster.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { List, rec, type SortedSet, setOf } from '../../core/value.ts'
 import { bare } from '../../formats/cib/verbatim.ts'

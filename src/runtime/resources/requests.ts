@@ -1,3 +1,4 @@
+import { type Answer, type ControllerState, satellitesOf } from '../../../gen/cluster/controller.ts'
 import type { Stale } from '../../../gen/cluster/replication.ts'
 import {
   answersStopped,
@@ -6,7 +7,6 @@ import {
   type TicketSituation,
   ticketOrder,
 } from '../../../gen/cluster/ticket-requests.ts'
-import { type Answer, type ControllerState, satellitesOf } from '../../../gen/cluster.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, type Value } from '../../core/value.ts'

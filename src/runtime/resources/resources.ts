@@ -1,5 +1,5 @@
+import type { Cluster, ControllerState } from '../../../gen/cluster/controller.ts'
 import type { LeaseExpired } from '../../../gen/cluster/leases.ts'
-import type { Cluster, ControllerState } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
@@ -36,7 +36,7 @@ import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
 /**
- * The resource manager's service on a ring node. The machines of `spec/cluster.mu` make all decisions. This folder carries out their
+ * The resource manager's service on a ring node. The machines of `spec/cluster/controller.mu` make all decisions. This folder carries out their
  * signals, and turns requests from the control socket into their inputs:
  * - `jobs`, `calls`, `throttle` and `agents/` run resource agents; `fencing` runs fence agents; `alerts/` runs alert agents.
  * - `admission` and `cluster` validate and compile a CIB; `cib/` and `operator/` edit it.

@@ -1,4 +1,4 @@
-import { optionsOf } from '../../../gen/policy/options.ts'
+import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { propertiesIn } from '../../formats/cib/ticket-properties.ts'
 import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'

@@ -1,6 +1,6 @@
-import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster.ts'
+import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster/controller.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
-import { pending } from '../../../gen/policy/outcomes.ts'
+import { pending } from '../../../gen/policy/unpack/operations.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { mapOf } from '../../core/value.ts'

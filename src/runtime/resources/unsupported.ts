@@ -1,7 +1,7 @@
-import type { Cluster } from '../../../gen/cluster.ts'
+import type { Cluster } from '../../../gen/cluster/controller.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
+import { type ActionResult, codes, statuses } from './agents/operation.ts'
 import { printable } from './agents/results.ts'
-import { codes, type ActionResult, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { configurationOf } from './configuration.ts'
 

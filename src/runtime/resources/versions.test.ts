@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { controllers } from '../../../gen/cluster/stacks.ts'
 import { protocolVersion, Versions, versionGroup } from '../../../gen/cluster/versions.ts'
-import { controllers } from '../../../gen/cluster-nodes.ts'
 import type { AnyMachine } from '../../core/machine.ts'
 import { initialState, type Node, nodeStep } from '../../core/stack.ts'
 import { rec, setOf, type Value } from '../../core/value.ts'

@@ -16,7 +16,7 @@ export interface Codec {
 /** The caller must not modify the bytes, because they are cached. */
 type Encoded = { readonly bytes: Uint8Array } | { readonly unsendable: string }
 
-/** The fields of the messages in `spec/evs.mu`. `evsCodec` refuses a spec whose fields differ. */
+/** The fields of the messages in `spec/totem/evs.mu`. `evsCodec` refuses a spec whose fields differ. */
 const expectedFields: Readonly<Record<string, string>> = {
   Token: 'ring seq hop aru aruBy missing fcc backlog moreOld',
   Mcast: 'of',
@@ -27,7 +27,7 @@ const expectedFields: Readonly<Record<string, string>> = {
 }
 
 /**
- * The Totem wire format of corosync 3.1, for the messages of `spec/evs.mu`. It writes little endian. It reads membership messages in
+ * The Totem wire format of corosync 3.1, for the messages of `spec/totem/evs.mu`. It writes little endian. It reads membership messages in
  * either byte order, but multicasts only in little endian, because their payload is decoded later.
  */
 export function evsCodec(machine: AnyMachine): Codec {

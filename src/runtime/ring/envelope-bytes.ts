@@ -1,5 +1,5 @@
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
-import type { Content, Greet } from '../../../gen/envelope.ts'
+import type { Content, Greet } from '../../../gen/totem/envelope.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { make } from '../../core/ops.ts'
 import type { Authkey } from './authkey.ts'

@@ -12,7 +12,7 @@ import {
   type Seal,
   type Sealed,
   Sessions,
-} from '../../../gen/envelope.ts'
+} from '../../../gen/totem/envelope.ts'
 import type { Effect, Input, Named, NodeId } from '../../core/machine.ts'
 import { make } from '../../core/ops.ts'
 import { List, key as nameOf, setOf } from '../../core/value.ts'
@@ -22,7 +22,7 @@ import { type Cipher, type Direction, direction, type SessionPair } from './seal
 
 /**
  * Encrypts and authenticates datagrams, for clusters of Muster nodes only. Forged, modified and replayed datagrams are dropped.
- * spec/envelope.mu decides on challenges, sessions and the replay window; this module does the encoding and the cryptography.
+ * spec/totem/envelope.mu decides on challenges, sessions and the replay window; this module does the encoding and the cryptography.
  */
 export interface Envelope {
   /** Encrypts a datagram for one peer. Until the peer has proved its session, returns `undefined` and sends a greeting instead. */

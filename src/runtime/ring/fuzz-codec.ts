@@ -70,7 +70,7 @@ function mutate(bytes: Uint8Array, r: Random): Uint8Array {
   return Uint8Array.from(made)
 }
 
-/** Generates a random message of `spec/evs.mu` whose values fit the wire format, including extreme ones. */
+/** Generates a random message of `spec/totem/evs.mu` whose values fit the wire format, including extreme ones. */
 export function anyMessage(r: Random): Named {
   const u32 = () => r.pick([0, 1, r.between(0, 100), 0xffff_fffe])
   const aru = () => r.pick([-1, ...[u32()]])

@@ -1,5 +1,5 @@
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto'
-import type { Sealed } from '../../../gen/envelope.ts'
+import type { Sealed } from '../../../gen/totem/envelope.ts'
 import type { Fields } from '../../core/ops.ts'
 import type { Authkey } from './authkey.ts'
 import { head, overhead, size, writeHead } from './envelope-bytes.ts'

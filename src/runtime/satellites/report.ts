@@ -1,5 +1,5 @@
+import type { Known } from '../../../gen/satellite/messages.ts'
 import type { ParentState } from '../../../gen/satellite/parent.ts'
-import type { Known } from '../../../gen/satellite/words.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import type { SatellitesFile } from './satellites-file.ts'

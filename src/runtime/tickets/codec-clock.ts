@@ -1,4 +1,4 @@
-import { recent } from '../../../gen/ticket.ts'
+import { recent } from '../../../gen/ticket/ticket.ts'
 import type { Clock } from '../host/clock.ts'
 
 /** The source of the timestamps in authenticated datagrams. */

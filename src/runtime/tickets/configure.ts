@@ -15,7 +15,7 @@ export interface Mode {
   readonly floating: boolean
 }
 
-/** The machines of the stacks in `spec/ticket/members.mu`. */
+/** The machines of the stacks in `spec/ticket/stacks.mu`. */
 export const memberMachines: readonly string[] = [
   'Ticket',
   'ManualTicket',

@@ -1,5 +1,5 @@
 /*
- * A booth member (site or arbitrator). Each ticket has its own host, which runs the machines of `spec/ticket/members.mu`. `network.ts`
+ * A booth member (site or arbitrator). Each ticket has its own host, which runs the machines of `spec/ticket/stacks.mu`. `network.ts`
  * carries their messages, and `ticket.ts` connects them to operators and to the site's cluster (`cib.ts`). `clients` serves booth's TCP
  * clients, and `replication` copies resource definitions between sites.
  */

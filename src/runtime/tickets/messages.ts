@@ -3,7 +3,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { type Datagram, noOne } from './wire.ts'
 
-/** Maps the messages of `spec/ticket.mu` to booth's command codes. */
+/** Maps the messages of `spec/ticket/ticket.mu` to booth's command codes. */
 // biome-ignore format: a table of constants
 const commands = {
   AskStatus: 'Stat', MyIndex: 'MIdx', RequestVote: 'RVot', VoteFor: 'VtFr', Heartbeat: 'HrtB', Update: 'UpdE',

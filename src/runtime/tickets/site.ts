@@ -1,4 +1,4 @@
-import type { ClusterSurvey, TakeOver } from '../../../gen/ticket/survey.ts'
+import type { ClusterSurvey, TakeOver } from '../../../gen/ticket/site-status.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { every } from '../host/clock.ts'

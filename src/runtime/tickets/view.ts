@@ -1,8 +1,8 @@
 import type { CandidacyState } from '../../../gen/ticket/candidacy.ts'
 import type { TicketWriterState } from '../../../gen/ticket/cib-writer.ts'
 import type { ManualTicketState } from '../../../gen/ticket/manual.ts'
-import type { SiteSurveyState } from '../../../gen/ticket/survey.ts'
-import type { TicketState } from '../../../gen/ticket.ts'
+import type { SiteSurveyState } from '../../../gen/ticket/site-status.ts'
+import type { TicketState } from '../../../gen/ticket/ticket.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Host } from '../host/host.ts'
 
@@ -31,7 +31,7 @@ export interface TicketView {
   readonly survey: SiteSurveyState
 }
 
-/** The states of the machines, in the order of the stacks in `spec/ticket/members.mu`. */
+/** The states of the machines, in the order of the stacks in `spec/ticket/stacks.mu`. */
 type MemberState = readonly [unknown, CandidacyState, unknown, TicketWriterState, SiteSurveyState]
 
 export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketView {

@@ -1,11 +1,11 @@
-import type { WriteTicket } from '../../../gen/ticket.ts'
+import type { WriteTicket } from '../../../gen/ticket/ticket.ts'
 import { inMaintenance, isQuorate } from './beliefs.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
 import { faultOn, type Machine, memberOf, runs, type Site, type World } from './world.ts'
 
 /**
- * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
+ * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
  * not keep to that, so this follows whether they did.
  */
 export interface Assumptions {

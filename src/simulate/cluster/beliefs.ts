@@ -1,5 +1,5 @@
-import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster.ts'
-import { optionsOf } from '../../../gen/policy/options.ts'
+import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster/controller.ts'
+import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { quorumInfo } from '../../runtime/groups/quorum-info.ts'
 import { machineState } from '../../runtime/resources/machines.ts'
 import { resourcesStatus } from '../../runtime/resources/status.ts'

@@ -1,4 +1,4 @@
-import { agreeOnOwner, isServed } from '../../../gen/ticket/convergence.ts'
+import { agreeOnOwner, isServed } from '../../../gen/ticket/properties/convergence.ts'
 import { rec, setOf } from '../../core/value.ts'
 import { absenceTexts } from '../../runtime/tickets/cib-calls.ts'
 import type { MemberStatus } from '../../runtime/tickets/member.ts'
@@ -8,7 +8,7 @@ import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
 import { faultOn, type Machine, memberOf, type Process, runs, type World } from './world.ts'
 
-/** Feeds the monitor of `spec/ticket/convergence.mu`. */
+/** Feeds the monitor of `spec/ticket/properties/convergence.mu`. */
 export interface Convergence {
   /** Whether the members have converged, or the assumptions do not hold. With `overdue`, it is a violation if not. */
   readonly hasConverged: (overdue: boolean) => boolean

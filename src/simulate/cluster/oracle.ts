@@ -1,5 +1,5 @@
-import type { ActiveOnceState, Role } from '../../../gen/promises.ts'
-import type { WriteTicket } from '../../../gen/ticket.ts'
+import type { ActiveOnceState, Role } from '../../../gen/cluster/properties.ts'
+import type { WriteTicket } from '../../../gen/ticket/ticket.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
@@ -21,7 +21,7 @@ export const monitors = [
   'QuorumOfItsRing',
 ]
 
-/** Feeds the monitors of `spec/promises.mu`, `spec/ticket/convergence.mu` and `spec/quorum-laws.mu` with what happens on the machines. */
+/** Feeds the monitors of `spec/cluster/properties.mu`, `spec/ticket/properties/convergence.mu` and `spec/votequorum/properties.mu` with what happens on the machines. */
 export interface Oracle {
   /** `text` describes the violation, should there be one. */
   readonly tell: (signal: Named, text: () => string) => void

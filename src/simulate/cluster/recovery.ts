@@ -1,5 +1,5 @@
-import type { Role } from '../../../gen/promises.ts'
-import { recovered } from '../../../gen/promises.ts'
+import type { Role } from '../../../gen/cluster/properties.ts'
+import { recovered } from '../../../gen/cluster/properties.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { attributesWritten, clusterAt, inMaintenance, isQuorate, isSettled, ticketAt } from './beliefs.ts'

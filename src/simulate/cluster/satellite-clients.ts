@@ -1,4 +1,4 @@
-import type { CpgAnswer, CpgConfchg, CpgDeliver } from '../../../gen/cpg.ts'
+import type { CpgAnswer, CpgConfchg, CpgDeliver } from '../../../gen/groups/cpg.ts'
 import type { QuorumForwarded } from '../../../gen/satellite/satellite.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'

@@ -32,7 +32,7 @@ export interface Tally {
   steps: number
   /** Milliseconds. */
   simulated: number
-  /** Runs with an overlap between sites under faults that `spec/promises.mu` excludes. */
+  /** Runs with an overlap between sites under faults that `spec/cluster/properties.mu` excludes. */
   excused: number
 }
 

@@ -27,7 +27,7 @@ export async function shippedSpec(): Promise<Spec> {
   return name => machines.get(name) as AnyMachine
 }
 
-/** The mutants in `spec/mutants` of machines that the simulation runs. */
+/** The named mutants of machines that the simulation runs. */
 export async function simulatedMutants(): Promise<TMutant[]> {
   const { program } = await loadSpecs(shippedFolder())
   const all = [...(program?.modules.values() ?? [])].flatMap(one => one.mutants)

@@ -111,7 +111,7 @@ export interface Datagram extends Named {
 export interface Observer {
   readonly power?: (machine: Machine) => void
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
-  /** What an agent does, as a signal of `spec/promises.mu`. */
+  /** What an agent does, as a signal of `spec/cluster/properties.mu`. */
   readonly agent?: (machine: Machine, signal: object) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void

@@ -1,6 +1,6 @@
 /*
- * The faults of a model with `clocks running`. Unlike `RandomFaults`, a plan spends every budget in full. The mutants in
- * `spec/mutants` are caught within a fixed range of seeds, so the order of the random draws matters.
+ * The faults of a model with `clocks running`. Unlike `RandomFaults`, a plan spends every budget in full. The named
+ * mutants are caught within a fixed range of seeds, so the order of the random draws matters.
  */
 
 import type { NodeId } from '../../core/machine.ts'

@@ -56,7 +56,7 @@ function headText(group: string, pid: number, length: number): string {
   return `${head}${sizes}${name}${u32(length)}${pad}${u32(pid)}${pad}${source}`
 }
 
-/** The payload (`spec/types.mu`) in a message of totempg's; nothing when it is anything but a good one of these. */
+/** The payload (`spec/totem/types.mu`) in a message of totempg's; nothing when it is anything but a good one of these. */
 export function readGroupMcast(message: string): Rec | undefined {
   const length = message.length - size
   if (length !== read.length || message.slice(0, size) !== read.text) {

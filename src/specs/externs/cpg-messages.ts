@@ -2,7 +2,7 @@ import { type Rec, rec, setOf, type Value } from '../../core/value.ts'
 import type { ServiceMessage } from '../../formats/totem/messages.ts'
 import { bytesOfLatin1, latin1 } from '../../formats/totem/payload.ts'
 
-/** CONFCHG_CPG_REASON_… of cpg.c, by their names in `spec/types.mu`. */
+/** CONFCHG_CPG_REASON_… of cpg.c, by their names in `spec/totem/types.mu`. */
 const reasons = ['', 'ByJoin', 'ByLeave', 'NodeDown', 'NodeUp', 'ProcDown']
 /** LIBCPG_PARTIAL_…. */
 const places = ['', 'FirstFragment', 'NextFragment', 'LastFragment']
@@ -13,7 +13,7 @@ type Any = Rec & Record<string, any>
 /** Nobody reads who sent a multicast of CPG from here: the ring says it. */
 const source = { nodeid: 0, conn: 0n }
 
-/** A payload of process groups (`spec/types.mu`) as corosync's message. Throws `TypeError` for a payload that is none. */
+/** A payload of process groups (`spec/totem/types.mu`) as corosync's message. Throws `TypeError` for a payload that is none. */
 export function cpgMessage(payload: Any): ServiceMessage {
   const { kind, group, pid } = payload
   switch (kind) {

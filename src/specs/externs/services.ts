@@ -8,7 +8,7 @@ import { cpgMessage, cpgPayloads } from './cpg-messages.ts'
 import { provideShipped } from './provide.ts'
 import { viewMessage, viewPayloads, viewPrefix } from './view-messages.ts'
 
-/** The bits of a nodeinfo's flags (NODE_FLAGS_* of votequorum.c), by their names in `spec/types.mu`. */
+/** The bits of a nodeinfo's flags (NODE_FLAGS_* of votequorum.c), by their names in `spec/totem/types.mu`. */
 const flagBits = {
   Quorate: 1,
   Leaving: 2,
@@ -25,7 +25,7 @@ const flagBits = {
 const reconfigures = { ExpectedVotes: 1, NodeVotes: 2, WaitForAllCancelled: 3 } as const
 const operations = { unregister: 0, register: 1 } as const
 
-/** The first phase of a change of key. The second is not needed: `Rekeying` of spec/knet.mu knows when the old key may go. */
+/** The first phase of a change of key. The second is not needed: `Rekeying` of spec/totem/knet.mu knows when the old key may go. */
 const activate = 1
 
 /** What a quorum device may be called: corosync copies names up to their NUL into 255 bytes. */
@@ -35,7 +35,7 @@ const longestName = 254
 type Any = Rec & Record<string, any>
 
 /**
- * Gives the machines what they ask of bytes (`extern` in `spec/totempg.mu`): the messages of corosync's services. Bytes are
+ * Gives the machines what they ask of bytes (`extern` in `spec/totem/totempg.mu`): the messages of corosync's services. Bytes are
  * strings of one character each. What does not fit the wire is sent as nothing, and what cannot be read is nothing.
  */
 export function provideServices(): void {
@@ -116,7 +116,7 @@ function sync(message: SyncMessage): string {
   return latin1(encodeGroupMessage({ groups: [groups.sync], body: encodeSync(message) }, 'little'))
 }
 
-/** The payloads of `spec/types.mu` in one message of totempg's, little endian, one character a byte; none of what they do not have. */
+/** The payloads of `spec/totem/types.mu` in one message of totempg's, little endian, one character a byte; none of what they do not have. */
 export function decodeServices(message: string): Value[] {
   const mcast = readGroupMcast(message)
   return mcast ? [mcast] : decodeAny(message)

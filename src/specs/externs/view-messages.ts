@@ -4,7 +4,7 @@ import type { CpgMcast } from '../../formats/totem/messages.ts'
 import { bytesOfLatin1, latin1 } from '../../formats/totem/payload.ts'
 
 /**
- * Groups with views (`spec/views.mu`) speak as multicasts to a closed process group with this before their name: corosync puts
+ * Groups with views (`spec/groups/views.mu`) speak as multicasts to a closed process group with this before their name: corosync puts
  * them into its order as it does any other, and since nobody is in that group, hands them to no client.
  */
 export const viewPrefix = 'muster-views:'

@@ -1,5 +1,5 @@
-import { Evs, type EvsConfig, type EvsState } from '../../../../gen/evs.ts'
-import type { Body } from '../../../../gen/types.ts'
+import { Evs, type EvsConfig, type EvsState } from '../../../../gen/totem/evs.ts'
+import type { Body } from '../../../../gen/totem/types.ts'
 import type { Context, Input, Named, NodeId } from '../../../../src/core/machine.ts'
 import { random } from '../../../../src/core/random.ts'
 import { List, rec, setOf } from '../../../../src/core/value.ts'

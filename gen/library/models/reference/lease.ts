@@ -1,3 +1,3 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
-export * from '../../../models/reference/lease.ts'
+export * from '../../../examples/lease.ts'

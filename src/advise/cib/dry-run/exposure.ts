@@ -1,5 +1,5 @@
 import { type Event, faultsAt } from '../../../../gen/survival/faults.ts'
-import type { Scene } from '../../../../gen/survival/promises.ts'
+import type { Scene } from '../../../../gen/survival/properties.ts'
 import { setOf } from '../../../core/value.ts'
 import { eventText } from '../event-text.ts'
 import { partsOf } from '../search/parts.ts'

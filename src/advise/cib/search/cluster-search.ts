@@ -1,5 +1,5 @@
 import { asRecorded, gathered } from '../../../../gen/survival/faults.ts'
-import { doubled, type Scene } from '../../../../gen/survival/promises.ts'
+import { doubled, type Scene } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members } from '../../../../gen/survival/situation.ts'
 import { setOf } from '../../../core/value.ts'

@@ -1,5 +1,5 @@
 import { type Event, isRepair } from '../../../../gen/survival/faults.ts'
-import { leastFaults, type Violation } from '../../../../gen/survival/promises.ts'
+import { leastFaults, type Violation } from '../../../../gen/survival/properties.ts'
 import { List } from '../../../core/value.ts'
 import type { Scope } from './scope.ts'
 

@@ -1,5 +1,5 @@
 import { type Event, faultsAt, repairsAt } from '../../../../gen/survival/faults.ts'
-import { type Scene, type Violation, violationsIn } from '../../../../gen/survival/promises.ts'
+import { type Scene, type Violation, violationsIn } from '../../../../gen/survival/properties.ts'
 import { same, setOf } from '../../../core/value.ts'
 import { type Counterexample, counterexampleOf, keepShortest } from './counterexamples.ts'
 import { Reactor, type Tally } from './reactor.ts'

@@ -1,6 +1,6 @@
 import type { Cib, Constraint, ResourceEntry } from '../../../../gen/policy/cib.ts'
-import { optionsOf } from '../../../../gen/policy/options.ts'
-import { oppositesIn } from '../../../../gen/policy/unowned.ts'
+import { oppositesIn } from '../../../../gen/policy/constraints/unowned.ts'
+import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import { merged, nobody, room } from '../../../../gen/policy/values.ts'
 import { setOf } from '../../../core/value.ts'
 import { withSection } from '../../../policy/edits/tree.ts'

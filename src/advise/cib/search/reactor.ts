@@ -9,7 +9,7 @@ import {
   type Violation,
   violationsApart,
   violationsIn,
-} from '../../../../gen/survival/promises.ts'
+} from '../../../../gen/survival/properties.ts'
 import { carriedOut, mostRounds, type Plan, planOf, type Round } from '../../../../gen/survival/reaction.ts'
 import type { Situation } from '../../../../gen/survival/situation.ts'
 import { List, rec, setOf } from '../../../core/value.ts'

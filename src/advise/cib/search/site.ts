@@ -1,6 +1,6 @@
 import { applicable, usersOf } from '../../../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
-import { schedule } from '../../../../gen/policy/graph.ts'
+import { schedule } from '../../../../gen/policy/scheduler.ts'
 
 import { type Block, merged, nobody, type Rule } from '../../../../gen/policy/values.ts'
 import type { Site_ } from '../../../../gen/survival/faults.ts'

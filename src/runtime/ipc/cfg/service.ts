@@ -1,4 +1,4 @@
-import type { CfgAnswered, CfgCall, CfgResult, ShutdownMode, ShutdownProposed } from '../../../../gen/cfg.ts'
+import type { CfgAnswered, CfgCall, CfgResult, ShutdownMode, ShutdownProposed } from '../../../../gen/corosync/cfg.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import type { Store } from '../cmap/store.ts'

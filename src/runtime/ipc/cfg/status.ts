@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net'
-import type { CfgState } from '../../../../gen/cfg.ts'
+import type { CfgState } from '../../../../gen/corosync/cfg.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Host } from '../../host/host.ts'
 import { sockaddrOf } from '../../ring/sockaddr.ts'

@@ -1,5 +1,5 @@
-import type { Regular } from '../../../../gen/types.ts'
-import type { VotequorumState } from '../../../../gen/votequorum.ts'
+import type { Regular } from '../../../../gen/totem/types.ts'
+import type { VotequorumState } from '../../../../gen/votequorum/votequorum.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import type { QuorumConf } from '../../../formats/corosync-conf.ts'

@@ -1,7 +1,7 @@
 import { MalformedRequest, type Request } from '../wire.ts'
 import { fragmentTypes, maxUnfragmented } from './messages.ts'
 
-/** Equals `largestWhole` of spec/cpg.mu. It is checked here at the first fragment, before the message is buffered. */
+/** Equals `largestWhole` of spec/groups/cpg.mu. It is checked here at the first fragment, before the message is buffered. */
 const maxMessageSize = 2 ** 24
 /** The limit on the bytes of incomplete messages, for all clients together. */
 const maxBuffered = 4 * maxMessageSize

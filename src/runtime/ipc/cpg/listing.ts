@@ -1,4 +1,4 @@
-import type { Process } from '../../../../gen/cpg.ts'
+import type { Process } from '../../../../gen/groups/cpg.ts'
 import type { Handler } from '../library.ts'
 import { message, type Request } from '../wire.ts'
 import { addresses, groupAt, groupField, maxMembers, requests, responses } from './messages.ts'

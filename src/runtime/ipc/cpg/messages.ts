@@ -1,5 +1,5 @@
-import type { Address, Change, CpgConfchg } from '../../../../gen/cpg.ts'
-import type { Ring } from '../../../../gen/types.ts'
+import type { Address, Change, CpgConfchg } from '../../../../gen/groups/cpg.ts'
+import type { Ring } from '../../../../gen/totem/types.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { DeliveryParts } from '../../../formats/control-frames.ts'
 import { longestGroup } from '../../../formats/group-name.ts'

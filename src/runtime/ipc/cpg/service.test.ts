@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Cpg } from '../../../../gen/cpg.ts'
+import { Cpg } from '../../../../gen/groups/cpg.ts'
 import { rec, setOf } from '../../../core/value.ts'
 import { configureNode } from '../../control/configure.ts'
 import { signalDispatcher } from '../../groups/listeners.ts'

@@ -1,4 +1,4 @@
-import type { CpgAnswer, CpgConfchg, CpgDeliver, CpgState, CpgTotemConfchg } from '../../../../gen/cpg.ts'
+import type { CpgAnswer, CpgConfchg, CpgDeliver, CpgState, CpgTotemConfchg } from '../../../../gen/groups/cpg.ts'
 import type { Named } from '../../../core/machine.ts'
 import { List, maker, type Rec, rec } from '../../../core/value.ts'
 import type { Connection, IpcContext, Library, Session } from '../library.ts'
@@ -19,7 +19,7 @@ const reservedPrefix = 'muster-'
 
 const mcast = maker<Rec & Named & Readonly<Record<string, string | number>>>('kind', 'client', 'body', 'size')
 
-/** Serves libcpg by translating to and from the signals of `spec/cpg.mu`. */
+/** Serves libcpg by translating to and from the signals of `spec/groups/cpg.mu`. */
 export function cpgLibrary({ host, daemon }: IpcContext): Library {
   const machine = host.node.stack.machines.findIndex(one => one.name === 'Cpg')
   const state = () => host.state()[machine] as unknown as CpgState

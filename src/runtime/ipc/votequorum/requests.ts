@@ -7,7 +7,7 @@ const nameSize = 255
 /** The same limit as on the control socket and in corosync-quorumtool. */
 const maxVotes = 0x7fff_ffff
 
-/** By request id, converts a request to a signal of `spec/votequorum.mu`, or to `undefined` if a parameter is invalid. */
+/** By request id, converts a request to a signal of `spec/votequorum/votequorum.mu`, or to `undefined` if a parameter is invalid. */
 export const commands: Readonly<Record<number, (request: Request) => Named | undefined>> = {
   1: function setExpected(request) {
     const expected = request.u32(16)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { Cluster } from '../../../../gen/cluster/controller.ts'
 import { type Ending, ended, untouched } from '../../../../gen/cluster/outcomes.ts'
 import { absent, present } from '../../../../gen/cluster/peers.ts'
-import type { Cluster } from '../../../../gen/cluster.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { List, rec } from '../../../core/value.ts'
 import type { Document } from '../../../policy/document.ts'

@@ -1,6 +1,6 @@
+import type { Announce, Announced, AttributesAre, Cluster, Run } from '../../../../gen/cluster/controller.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
-import type { Announce, Announced, AttributesAre, Cluster, Run } from '../../../../gen/cluster.ts'
-import { optionsOf } from '../../../../gen/policy/options.ts'
+import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { Listener } from '../../groups/listeners.ts'

@@ -1,6 +1,6 @@
 import type { AttributeValue } from '../../../../gen/cluster/attribute-values.ts'
+import type { AttributesAre, Cluster } from '../../../../gen/cluster/controller.ts'
 import { type Ending, isProbe, type Job } from '../../../../gen/cluster/outcomes.ts'
-import type { AttributesAre, Cluster } from '../../../../gen/cluster.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'
 import { merged, nobody } from '../../../../gen/policy/values.ts'

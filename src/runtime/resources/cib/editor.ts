@@ -1,4 +1,4 @@
-import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster.ts'
+import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/controller.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
@@ -7,10 +7,10 @@ import { clusterDelta, sourceDelta } from '../../../specs/externs/cib-delta.ts'
 import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
+import { type ResourceContext, seconds } from '../context.ts'
 import { machineState } from '../machines.ts'
 import { listedSatellites, ringMembersOf, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
-import { type ResourceContext, seconds } from '../context.ts'
 import { epochOf, exported, storable } from './export.ts'
 
 export type Refused = { readonly error: string; readonly stale?: true }

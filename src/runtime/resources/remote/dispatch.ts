@@ -1,6 +1,6 @@
+import type { Planned } from '../../../../gen/cluster/controller.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import type { GraceExpired, Prepare } from '../../../../gen/cluster/remote-nodes.ts'
-import type { Planned } from '../../../../gen/cluster.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import { actionAt } from '../../../policy/lookup.ts'

@@ -1,5 +1,5 @@
+import { type Cluster, ringNodesOf, satellitesOf } from '../../../../gen/cluster/controller.ts'
 import { removedWhileBusy, unlistedWhileNeeded } from '../../../../gen/cluster/remote-removal.ts'
-import { type Cluster, ringNodesOf, satellitesOf } from '../../../../gen/cluster.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { setOf } from '../../../core/value.ts'

@@ -1,5 +1,5 @@
+import type { Cluster } from '../../../../gen/cluster/controller.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
-import type { Cluster } from '../../../../gen/cluster.ts'
 import { rec } from '../../../core/value.ts'
 import { clusterOf, type Member } from '../cluster.ts'
 

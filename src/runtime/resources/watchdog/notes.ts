@@ -1,5 +1,5 @@
 import { deadlineOf, fits, type Hindrance } from '../../../../gen/cluster/watchdog.ts'
-import { optionsOf } from '../../../../gen/policy/options.ts'
+import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { nameIn } from '../cluster.ts'
 import { machineState } from '../machines.ts'

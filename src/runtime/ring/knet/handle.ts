@@ -1,4 +1,4 @@
-import type * as spec from '../../../../gen/knet.ts'
+import type * as spec from '../../../../gen/totem/knet.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { make } from '../../../core/ops.ts'
 import { maker, rec, setOf } from '../../../core/value.ts'
@@ -55,7 +55,7 @@ const pathOf = maker<spec.Path>('peer', 'link')
 const gotData = maker<spec.GotData>('kind', 'path', 'seq')
 const submit = maker<spec.Submit>('kind', 'receivers')
 
-/** A knet handle without sockets: it converts messages to datagrams and back. spec/knet.mu makes every decision. */
+/** A knet handle without sockets: it converts messages to datagrams and back. spec/totem/knet.mu makes every decision. */
 export class Handle {
   readonly machines: Machines
   readonly #options: HandleOptions

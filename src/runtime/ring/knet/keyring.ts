@@ -4,7 +4,7 @@ import type { Frame } from '../../../formats/knet/frame.ts'
 import type { Authkey } from '../authkey.ts'
 import type { KnetSettings } from './settings.ts'
 
-/** The generations of key, cipher and hash. `Rekeying` of spec/knet.mu refers to them by number. */
+/** The generations of key, cipher and hash. `Rekeying` of spec/totem/knet.mu refers to them by number. */
 export interface Keyring {
   /** Adds a generation, unless the newest is the same. */
   readonly load: (secrets: Secrets) => boolean

@@ -1,5 +1,5 @@
-import type * as spec from '../../../../gen/knet.ts'
-import { Links, PathMtu, Rekeying } from '../../../../gen/knet.ts'
+import type * as spec from '../../../../gen/totem/knet.ts'
+import { Links, PathMtu, Rekeying } from '../../../../gen/totem/knet.ts'
 import type { AnyMachine, Named, NodeId } from '../../../core/machine.ts'
 import type { Node } from '../../../core/stack.ts'
 import { rec, setOf } from '../../../core/value.ts'
@@ -22,7 +22,7 @@ export type Output =
   | spec.MtuChanged
   | spec.KeysRetired
 
-/** A running stack of spec/knet.mu. */
+/** A running stack of spec/totem/knet.mu. */
 export interface Machines {
   readonly start: () => void
   /** Runs one step, and returns the signals that it emitted. */

@@ -72,7 +72,7 @@ const leastMtu = { 4: 576, 6: 1280 }
 /** libknet checks its timers at this interval, so shorter configured values never took effect. */
 const minIntervalMs = 200
 
-/** `map<int, LinkOptions>` of spec/knet.mu. */
+/** `map<int, LinkOptions>` of spec/totem/knet.mu. */
 export function linkOptions(self: NodeId, { links, mtu }: KnetSettings): Value {
   return mapOf(
     links.map(({ link, addresses, priority, pingInterval, pingTimeout, pongCount }) => {

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { Evs } from '../../../../gen/evs.ts'
+import { Evs } from '../../../../gen/totem/evs.ts'
 import { rec } from '../../../core/value.ts'
 import { authkey } from '../authkey.ts'
 import { evsCodec } from '../codec.ts'

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../../../gen/config-replication.ts'
+import type { Verdict } from '../../../../gen/ticket/config-replication.ts'
 import { largestMessage } from '../../ring/tls/links.ts'
 import { maxLines } from './difference.ts'
 

@@ -1,4 +1,4 @@
-import type { ConfigReplicaState, Decided, Verdict } from '../../../../gen/config-replication.ts'
+import type { ConfigReplicaState, Decided, Verdict } from '../../../../gen/ticket/config-replication.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { mapOf, rec } from '../../../core/value.ts'
 import { isElement, printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
@@ -48,7 +48,7 @@ export interface Replica {
 /** Pacemaker's version also changes with its status, so a busy cluster can refuse a patch several times. */
 const maxAttempts = 8
 
-/** The model of this code is `ReplicatingSite` in spec/models/config-replication.mu. */
+/** The model of this code is `ReplicatingSite` in spec/ticket/models/config-replication.mu. */
 export function openReplica({ ticket, host, cib, owner, settings, localValues, nameOf }: ReplicaOptions): Replica {
   let decided: Decided | undefined
   let queue: Promise<unknown> = Promise.resolve()

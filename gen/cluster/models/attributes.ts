@@ -1,0 +1,257 @@
+// Written by `npm run gen` from spec/cluster/models/attributes.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, emptySet, union } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import type { Assignment, AttributeUpdate, AttributeValue } from '../../cluster/attribute-values.ts'
+import { type UpdateAttribute, UpdateAttributeShape } from '../../cluster/attributes.ts'
+import { type Announced, AnnouncedShape, type Cluster, type Run, RunShape } from '../../cluster/controller.ts'
+import { raised } from '../../cluster/outcomes.ts'
+import {
+  type PromotedByScore,
+  PromotedByScoreShape,
+  type ScoreRequested,
+  ScoreRequestedShape,
+} from '../../cluster/properties.ts'
+import type { NodeEntry, Promotion } from '../../policy/cib.ts'
+
+/**
+ * Transient node attributes under the controller: promotion scores across restarts and fencing, dampening, and notifications.
+ */
+
+const file = 'spec/cluster/models/attributes.mu'
+const { int } = partialOps(file)
+
+/** spec/cluster/models/attributes.mu:17 */
+export type SetScore = Rec & { readonly kind: 'SetScore'; readonly node: NodeId }
+
+/** spec/cluster/models/attributes.mu:18 */
+export type SetPing = Rec & { readonly kind: 'SetPing'; readonly private: boolean }
+
+export const SetScoreShape: RecordShape = {
+  kind: 'record',
+  name: 'SetScore',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const SetPingShape: RecordShape = {
+  kind: 'record',
+  name: 'SetPing',
+  tag: true,
+  fields: [{ name: 'private', shape: { kind: 'bool' } }],
+}
+
+const AttributeValue$ = maker<AttributeValue>('exact', 'parsed', 'promotion', 'health')
+const Assign$ = maker<Assignment>('kind', 'value')
+const AttributeUpdate$ = maker<AttributeUpdate>('node', 'name', 'assignment', 'private', 'dampen')
+const PromotedByScore$ = maker<PromotedByScore>('kind', 'resource')
+const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
+const ScoreRequested$ = maker<ScoreRequested>('kind', 'resource', 'machine')
+const Promotion$ = maker<Promotion>('name', 'number', 'score')
+
+/** spec/cluster/models/attributes.mu:20 */
+export function unscored(given2: Cluster): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      nodes: new List<NodeEntry>(given2.cib.nodes.items.map(n => alter(n, { promotions: List.of<Promotion>() }))),
+    }),
+  })
+}
+
+/** spec/cluster/models/attributes.mu:23 */
+export function one(): AttributeValue {
+  return AttributeValue$({ exact: '1', parsed: raised, promotion: null, health: false })
+}
+
+export interface AttributeCallsConfig {
+  /** The agent sets its score while it starts. */
+  readonly atStart: boolean
+}
+
+export interface AttributeCallsState {
+  readonly calls: number
+  readonly fencedOnce: SortedSet<NodeId>
+  readonly notified: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type AttributeCallsGiven = Given<AttributeCallsConfig>
+type AttributeCallsReading = Reading<AttributeCallsConfig, AttributeCallsState>
+type AttributeCallsWork = Work<AttributeCallsConfig, AttributeCallsState>
+
+/** The state before `start`. */
+function fresh(): AttributeCallsState {
+  return {
+    calls: 0,
+    fencedOnce: emptySet<NodeId>(),
+    notified: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: AttributeCallsState): Open<AttributeCallsState> {
+  return {
+    calls: state.calls,
+    fencedOnce: state.fencedOnce,
+    notified: state.notified,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<AttributeCallsWork> {
+  return match<string, Reaction<AttributeCallsWork>>(name)
+    .with('start', () => () => {})
+    .with('SetScore', () => (x, { body }) => onSetScore(x, body as SetScore))
+    .with('SetPing', () => (x, { body }) => onSetPing(x, body as SetPing))
+    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/attributes.mu:45 */
+function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
+  score(x, node)
+}
+
+/** spec/cluster/models/attributes.mu:46 */
+function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void {
+  const { self } = x
+  update(
+    x,
+    AttributeUpdate$({
+      node: self,
+      name: 'pingd',
+      assignment: Assign$({ kind: 'Assign', value: one() }),
+      private: private2,
+      dampen: 5000,
+    }),
+  )
+}
+
+/** spec/cluster/models/attributes.mu:49 */
+function onRun(x: AttributeCallsWork, { job }: Run): void {
+  const { config, self, state } = x
+  if (x.asked(1, job.task === 'promote')) {
+    x.emit(PromotedByScore$({ kind: 'PromotedByScore', resource: job.name }))
+  }
+  if (x.asked(2, job.task === 'start' && config.atStart)) {
+    score(x, self)
+  }
+  if (!x.asked(3, job.notifies !== null)) return x.refuse(3) // it is no post-notification
+  const key = job.notifies
+  if (key !== null) {
+    if (!x.asked(4, key.moment === 'post')) return x.refuse(4) // it is no post-notification
+    state.notified = x.wrote(5, true)
+  } else {}
+}
+
+/** spec/cluster/models/attributes.mu:55 */
+function onAnnounced(x: AttributeCallsWork, { word }: Announced): void {
+  const { state } = x
+  if (!x.asked(6, word.kind === 'Fenced')) return x.refuse(6) // it is no fencing
+  if (word.kind === 'Fenced') {
+    const { node, done: done2 } = word
+    if (!x.asked(7, done2)) return x.refuse(7) // it is no fencing
+    state.fencedOnce = x.wrote(8, union(state.fencedOnce, setOf<NodeId>([node])))
+  } else {}
+}
+
+/** spec/cluster/models/attributes.mu:36 */
+function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
+  const { state } = x
+  state.calls = x.wrote(0, int(state.calls + 1, '37:14'))
+  x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
+}
+
+/** spec/cluster/models/attributes.mu:40 */
+function score(x: AttributeCallsWork, node: NodeId): void {
+  x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
+  const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
+  update(
+    x,
+    AttributeUpdate$({
+      node,
+      name: 'master-web',
+      assignment: Assign$({ kind: 'Assign', value }),
+      private: false,
+      dampen: null,
+    }),
+  )
+}
+
+const settings: Settings<AttributeCallsConfig> = {
+  fields: [
+    { name: 'atStart', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    atStart: () => false,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'calls := calls + 1', field: 'calls' },
+  /* 1 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "promote"' },
+  /* 2 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == "start" and config.atStart' },
+  /* 3 */ { kind: 'when', file, line: 52, column: 10, text: 'job.notifies is Some(key) and key.moment == "post"', reason: 'it is no post-notification' },
+  /* 4 */ { kind: 'when', file, line: 52, column: 40, text: 'key.moment == "post"', reason: 'it is no post-notification' },
+  /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'notified := true', field: 'notified' },
+  /* 6 */ { kind: 'when', file, line: 56, column: 10, text: 'word is Fenced(node, done, _) and done', reason: 'it is no fencing' },
+  /* 7 */ { kind: 'when', file, line: 56, column: 44, text: 'done', reason: 'it is no fencing' },
+  /* 8 */ { kind: 'assign', file, line: 57, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+]
+
+const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
+  state: [
+    { name: 'calls', shape: { kind: 'int' }, durable: false },
+    { name: 'fencedOnce', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'notified', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<AttributeCallsState, Open<AttributeCallsState>>(before, write),
+}
+
+/** What agents do with `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:26) */
+export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
+  hears: SetScore | SetPing | Run | Announced,
+  emits: UpdateAttribute | ScoreRequested | PromotedByScore,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'AttributeCalls',
+  module: 'cluster/models/attributes',
+  hash: '0a4a923f314d57411c44452d01d87a34e9ee70b9fc171bb0728d2252b10d5821',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [SetScoreShape, SetPingShape, RunShape, AnnouncedShape],
+  sends: [],
+  emits: [UpdateAttributeShape, ScoreRequestedShape, PromotedByScoreShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

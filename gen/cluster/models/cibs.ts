@@ -1,0 +1,259 @@
+// Written by `npm run gen` from spec/cluster/models/cibs.mu. Do not edit.
+
+import type { NodeId } from '../../../src/core/machine.ts'
+import { alter, append, concat, emptyMap, keepPairs, take } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedMap, maker, mapOf } from '../../../src/core/value.ts'
+import type { Cluster } from '../../cluster/controller.ts'
+import type {
+  Cib,
+  Constraint,
+  Failures,
+  NodeEntry,
+  Operation,
+  Promotion,
+  ResourceEntry,
+  Ticket,
+} from '../../policy/cib.ts'
+import type { Block, Rule, Value } from '../../policy/values.ts'
+
+/** Small CIBs for the controller's models. */
+
+const file = 'spec/cluster/models/cibs.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+const Known$ = maker<Rule>('kind', 'holds')
+const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
+const Block$ = maker<Block>('rule', 'values')
+const NodeEntry$ = maker<NodeEntry>('name', 'permanent', 'transient', 'failures', 'promotions', 'health', 'peer')
+const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
+const ResourceEntry$ = maker<ResourceEntry>(
+  'name',
+  'sort',
+  'parent',
+  'members',
+  'class',
+  'provider',
+  'type',
+  'meta',
+  'operations',
+)
+const Cib$ = maker<Cib>(
+  'now',
+  'quorate',
+  'panics',
+  'coordinator',
+  'settings',
+  'resourceDefaults',
+  'operationDefaults',
+  'nodes',
+  'resources',
+  'constraints',
+  'tickets',
+)
+const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
+const Promotion$ = maker<Promotion>('name', 'number', 'score')
+const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
+const Needs$ = maker<Constraint>('kind', '_1')
+
+export const whenever: Rule = Known$({ kind: 'Known', holds: true })
+
+/** spec/cluster/models/cibs.mu:8 */
+export function value(t: string, truth: boolean | null, ms: number | null): Value {
+  return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
+}
+
+/** spec/cluster/models/cibs.mu:10 */
+export function set(values: SortedMap<string, Value>): List<Block> {
+  return List.of<Block>(Block$({ rule: whenever, values }))
+}
+
+/** spec/cluster/models/cibs.mu:12 */
+export function trialNode(name2: string): NodeEntry {
+  return NodeEntry$({
+    name: name2,
+    permanent: set(mapOf<string, Value>([['#uname', value(name2, null, null)]])),
+    transient: List.of<Block>(),
+    failures: List.of<Failures>(),
+    promotions: List.of<Promotion>(),
+    health: List.of<Value>(),
+    peer: null,
+  })
+}
+
+/** One resource that may run anywhere, and a device that fences everybody. (spec/cluster/models/cibs.mu:24) */
+export function trial(names: List<string>, fencing: boolean, watched: List<number>): Cib {
+  return Cib$({
+    now: 0,
+    quorate: false,
+    panics: false,
+    coordinator: null,
+    settings: set(
+      mapOf<string, Value>([['stonith-enabled', value('', fencing, null)], ['have-watchdog', value('', true, null)]]),
+    ),
+    resourceDefaults: List.of<Block>(),
+    operationDefaults: List.of<Block>(),
+    nodes: new List<NodeEntry>(names.items.map(n => trialNode(n))),
+    resources: List.of<ResourceEntry>(
+      ResourceEntry$({
+        name: 'web',
+        sort: 'Primitive',
+        parent: null,
+        members: List.of<number>(),
+        class: 'ocf',
+        provider: 'muster',
+        type: 'Trial',
+        meta: List.of<Block>(),
+        operations: new List<Operation>(
+          watched.items.map(
+            i => Operation$({
+              name: 'monitor',
+              interval: i,
+              role: 0,
+              values: emptyMap<string, Value>(),
+              blocks: List.of<Block>(),
+            })
+          ),
+        ),
+      }),
+    ),
+    constraints: List.of<Constraint>(),
+    tickets: emptyMap<string, boolean>(),
+  })
+}
+
+/** spec/cluster/models/cibs.mu:51 */
+export function cluster(fencing: boolean, watched: List<number>): Cluster {
+  return Cluster$({
+    source: '',
+    cib: trial(List.of<string>('a', 'b', 'c'), fencing, watched),
+    hosts: mapOf<NodeId, number>([[1, 0], [2, 1], [3, 2]]),
+  })
+}
+
+/** The fenced cluster with one, two or three nodes. (spec/cluster/models/cibs.mu:55) */
+export function sized(count: number): Cluster {
+  return Cluster$({
+    source: '',
+    cib: trial(take(List.of<string>('a', 'b', 'c'), count), true, List.of<number>()),
+    hosts: keepPairs(cluster(true, List.of<number>()).hosts, (n, h) => h < count),
+  })
+}
+
+/** spec/cluster/models/cibs.mu:62 */
+export function withOption(given2: Cluster, name2: string, on: boolean): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      settings: concat(set(mapOf<string, Value>([[name2, value('', on, null)]])), given2.cib.settings),
+    }),
+  })
+}
+
+/**
+ * No resources, and so nothing to fence for: only the configuration is left to explore.
+ * (spec/cluster/models/cibs.mu:66)
+ */
+export function bare(count: number): Cluster {
+  return alter(sized(count), { cib: alter(sized(count).cib, { resources: List.of<ResourceEntry>() }) })
+}
+
+/** `web` as a promotable clone, which every node may promote. (spec/cluster/models/cibs.mu:69) */
+export function promotable(given2: Cluster, notify: boolean): Cluster {
+  const web = itemAt(given2.cib.resources, 0, '70:13')
+  const meta = set(mapOf<string, Value>([['promotable', value('', true, null)], ['notify', value('', notify, null)]]))
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      nodes: new List<NodeEntry>(
+        given2.cib.nodes.items.map(
+          n => alter(n, { promotions: List.of<Promotion>(Promotion$({ name: 'web', number: null, score: 5 })) })
+        ),
+      ),
+      resources: List.of<ResourceEntry>(
+        alter(web, { name: 'webs', sort: 'Clone', members: List.of<number>(1), meta }),
+        alter(web, { parent: 0 }),
+      ),
+    }),
+  })
+}
+
+/** `web` depends on the ticket `shop`. (spec/cluster/models/cibs.mu:81) */
+export function ticketed(given2: Cluster, loss: string): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      constraints: List.of<Constraint>(
+        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: 0, loss }) }),
+      ),
+    }),
+  })
+}
+
+/** With an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:85) */
+export function withStuck(given2: Cluster): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '87:66'), { name: 'stuck' })),
+    }),
+  })
+}
+
+/** spec/cluster/models/cibs.mu:90 */
+export function withDisabled(given2: Cluster, device: string): Cluster {
+  const entry = alter(itemAt(given2.cib.resources, 0, '91:15'), {
+    name: device,
+    class: 'stonith',
+    meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
+  })
+  return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
+}
+
+/** spec/cluster/models/cibs.mu:99 */
+export function inMaintenance(given2: Cluster, host: number): Cluster {
+  let changed: Cluster = given2
+  changed = alter(changed, {
+    cib: alter(changed.cib, {
+      nodes: replaceAt(
+        changed.cib.nodes,
+        host,
+        alter(itemAt(changed.cib.nodes, host, '101:3'), {
+          permanent: concat(
+            set(mapOf<string, Value>([['maintenance', value('true', true, null)]])),
+            itemAt(given2.cib.nodes, host, '102:63').permanent,
+          ),
+        }),
+        '101:3',
+      ),
+    }),
+  })
+  return changed
+}
+
+/** spec/cluster/models/cibs.mu:106 */
+export function frozen(given2: Cluster): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      settings: concat(
+        set(mapOf<string, Value>([['no-quorum-policy', value('freeze', null, null)]])),
+        given2.cib.settings,
+      ),
+    }),
+  })
+}
+
+/** A promotable clone is to have no primary. (spec/cluster/models/cibs.mu:112) */
+export function unpromoted(given2: Cluster): Cluster {
+  let cib: Cib = given2.cib
+  cib = alter(cib, {
+    resources: replaceAt(
+      cib.resources,
+      0,
+      alter(itemAt(cib.resources, 0, '114:3'), {
+        meta: concat(
+          itemAt(cib.resources, 0, '114:28').meta,
+          set(mapOf<string, Value>([['target-role', value('unpromoted', null, null)]])),
+        ),
+      }),
+      '114:3',
+    ),
+  })
+  return alter(given2, { cib })
+}

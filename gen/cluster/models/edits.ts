@@ -1,0 +1,252 @@
+// Written by `npm run gen` from spec/cluster/models/edits.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { emptySet, size, take } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Answer,
+  AnswerShape,
+  type Ask,
+  AskShape,
+  type FirstCib,
+  FirstCibShape,
+  type Order,
+  type Serving,
+  ServingShape,
+  type Synchronized,
+  SynchronizedShape,
+} from '../../cluster/controller.ts'
+import type { Content, Edit, Remark } from '../../cluster/edits.ts'
+import { bare } from '../../cluster/models/cibs.ts'
+import { type SaveCib, SaveCibShape, type Stale, StaleShape } from '../../cluster/replication.ts'
+import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+
+/**
+ * Edits with a version check, by several writers and across rings. Only replication runs, so that more faults fit in.
+ */
+
+const file = 'spec/cluster/models/edits.mu'
+const { itemAt } = partialOps(file)
+
+/** spec/cluster/models/edits.mu:12 */
+export type Write = Rec & { readonly kind: 'Write' }
+
+/** spec/cluster/models/edits.mu:14 */
+export type Verdict = 'Open' | 'Written' | 'Outdated' | 'Unconfirmed'
+
+export const WriteShape: RecordShape = { kind: 'record', name: 'Write', tag: true, fields: [] }
+
+export const VerdictShape: EnumShape = {
+  kind: 'enum',
+  name: 'Verdict',
+  cases: [
+    { name: 'Open', fields: [] },
+    { name: 'Written', fields: [] },
+    { name: 'Outdated', fields: [] },
+    { name: 'Unconfirmed', fields: [] },
+  ],
+}
+
+const FirstCib$ = maker<FirstCib>('kind', 'cluster')
+const Serving$ = maker<Serving>('kind', 'quorate')
+const Rewritten$ = maker<Content>('kind', 'source')
+const Remark$ = maker<Remark>('at', 'summary', 'undo', 'bytes')
+const Edit$ = maker<Edit>('token', 'base', 'content', 'changed', 'resolves', 'remark')
+const Revise$ = maker<Order>('kind', 'edit')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+
+export interface WriterConfig {
+  readonly count: number
+}
+
+export interface WriterState {
+  readonly hasQuorum: boolean
+  readonly read: List<Revision>
+  /** Who made the edits of the stored configuration. */
+  readonly authors: List<NodeId>
+  readonly baseEpoch: number | null
+  readonly verdict: Verdict
+  readonly armed: SortedSet<Named>
+}
+
+type WriterGiven = Given<WriterConfig>
+type WriterReading = Reading<WriterConfig, WriterState>
+type WriterWork = Work<WriterConfig, WriterState>
+
+/** The state before `start`. */
+function fresh(): WriterState {
+  return {
+    hasQuorum: false,
+    read: List.of<Revision>(),
+    authors: List.of<NodeId>(),
+    baseEpoch: null,
+    verdict: 'Open',
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: WriterState): Open<WriterState> {
+  return {
+    hasQuorum: state.hasQuorum,
+    read: state.read,
+    authors: state.authors,
+    baseEpoch: state.baseEpoch,
+    verdict: state.verdict,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<WriterWork> {
+  return match<string, Reaction<WriterWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .with('Synchronized', () => x => onSynchronized(x))
+    .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
+    .with('Write', () => x => onWrite(x))
+    .with('Stale', () => x => onStale(x))
+    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/edits.mu:29 */
+function onStart(x: WriterWork): void {
+  const { config } = x
+  x.emit(FirstCib$({ kind: 'FirstCib', cluster: bare(config.count) }))
+}
+
+/** spec/cluster/models/edits.mu:30 */
+function onQuorumChanged(x: WriterWork, { quorate }: QuorumChanged): void {
+  const { state } = x
+  state.hasQuorum = x.wrote(0, quorate)
+}
+
+/** spec/cluster/models/edits.mu:31 */
+function onSynchronized(x: WriterWork): void {
+  const { state } = x
+  x.emit(Serving$({ kind: 'Serving', quorate: state.hasQuorum }))
+}
+
+/** spec/cluster/models/edits.mu:32 */
+function onSaveCib(x: WriterWork, { stored }: SaveCib): void {
+  const { state } = x
+  state.read = x.wrote(1, take(stored.current.lineage, 1))
+  state.authors = x.wrote(2, new List<NodeId>(stored.current.edits.history.items.map(e => e.origin)))
+}
+
+/** spec/cluster/models/edits.mu:36 */
+function onWrite(x: WriterWork): void {
+  const { self, state } = x
+  // it has written, or has nothing to edit
+  if (!x.asked(3, state.baseEpoch === null && size(state.read) !== 0)) return x.refuse(3)
+  state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '38:23').epoch)
+  const content = Rewritten$({ kind: 'Rewritten', source: self === 1 ? 'first' : 'second' })
+  const remark = Remark$({ at: 0, summary: '', undo: '', bytes: 0 })
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: 1,
+    order: Revise$({
+      kind: 'Revise',
+      edit: Edit$({
+        token: '',
+        base: itemAt(state.read, 0, '44:37'),
+        content,
+        changed: emptySet<string>(),
+        resolves: false,
+        remark,
+      }),
+    }),
+  }))
+}
+
+/** spec/cluster/models/edits.mu:48 */
+function onStale(x: WriterWork): void {
+  const { state } = x
+  state.verdict = x.wrote(5, 'Outdated')
+}
+
+/** spec/cluster/models/edits.mu:49 */
+function onAnswer(x: WriterWork, { done: done2 }: Answer): void {
+  const { state } = x
+  if (x.asked(6, state.verdict === 'Open')) {
+    state.verdict = x.wrote(7, done2 ? 'Written' : 'Unconfirmed')
+  }
+}
+
+const settings: Settings<WriterConfig> = {
+  fields: [
+    { name: 'count', shape: { kind: 'int' }, optional: false },
+  ],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 30, column: 31, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 1 */ { kind: 'assign', file, line: 33, column: 5, text: 'read := take(stored.current.lineage, 1)', field: 'read' },
+  /* 2 */ { kind: 'assign', file, line: 34, column: 5, text: 'authors := [e.origin for e in stored.current.edits.history]', field: 'authors' },
+  /* 3 */ { kind: 'when', file, line: 37, column: 10, text: 'baseEpoch == None and read != []', reason: 'it has written, or has nothing to edit' },
+  /* 4 */ { kind: 'assign', file, line: 38, column: 5, text: 'baseEpoch := Some(read[0].epoch)', field: 'baseEpoch' },
+  /* 5 */ { kind: 'assign', file, line: 48, column: 14, text: 'verdict := Outdated', field: 'verdict' },
+  /* 6 */ { kind: 'if', file, line: 50, column: 8, text: 'verdict == Open' },
+  /* 7 */ { kind: 'assign', file, line: 50, column: 26, text: 'verdict := if done then Written else Unconfirmed', field: 'verdict' },
+]
+
+const rules: Rules<WriterConfig, WriterState> = {
+  state: [
+    { name: 'hasQuorum', shape: { kind: 'bool' }, durable: false },
+    { name: 'read', shape: { kind: 'list', of: RevisionShape }, durable: false },
+    { name: 'authors', shape: { kind: 'list', of: { kind: 'node' } }, durable: false },
+    { name: 'baseEpoch', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
+    { name: 'verdict', shape: VerdictShape, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<WriterState, Open<WriterState>>(before, write),
+}
+
+/**
+ * Edits the revision that its node has stored, once. It also stands in for the controller.
+ * (spec/cluster/models/edits.mu:17)
+ */
+export const Writer: Machine<WriterConfig, WriterState, {
+  hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | Answer,
+  emits: FirstCib | Serving | Ask,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Writer',
+  module: 'cluster/models/edits',
+  hash: 'a95c26b75eb6d5fc14789adae07ae71e029be5a8ecba555ed6866b4a571349f7',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [QuorumChangedShape, SynchronizedShape, SaveCibShape, WriteShape, StaleShape, AnswerShape],
+  sends: [],
+  emits: [FirstCibShape, ServingShape, AskShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,170 @@
+// Written by `npm run gen` from spec/cluster/models/fence-history.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { emptySet } from '../../../src/core/ops.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Announce, AnnounceShape, type Announced, AnnouncedShape } from '../../cluster/controller.ts'
+import { type DateEvent, DateEventShape, type EventDated, EventDatedShape } from '../../cluster/fence-history.ts'
+import type { Call } from '../../cluster/fence-levels.ts'
+import { type FencingFailed, FencingFailedShape } from '../../cluster/fence-scheduler.ts'
+import { type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
+import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
+
+/** The fencing history of three nodes, with room for one success and one failure. */
+
+const file = 'spec/cluster/models/fence-history.mu'
+
+/** A fencing by this node ends. (spec/cluster/models/fence-history.mu:11) */
+export type Conclude = Rec & { readonly kind: 'Conclude'; readonly done: boolean }
+
+export const ConcludeShape: RecordShape = {
+  kind: 'record',
+  name: 'Conclude',
+  tag: true,
+  fields: [{ name: 'done', shape: { kind: 'bool' } }],
+}
+
+const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const CastWord$ = maker<CastWord>('kind', 'payload')
+const Announced$ = maker<Announced>('kind', 'word', 'from')
+const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
+const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
+const EventDated$ = maker<EventDated>('kind', 'event')
+
+export interface ChroniclerConfig {}
+
+export interface ChroniclerState {
+  readonly view: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type ChroniclerGiven = Given<ChroniclerConfig>
+type ChroniclerReading = Reading<ChroniclerConfig, ChroniclerState>
+type ChroniclerWork = Work<ChroniclerConfig, ChroniclerState>
+
+/** The state before `start`. */
+function fresh(): ChroniclerState {
+  return {
+    view: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: ChroniclerState): Open<ChroniclerState> {
+  return {
+    view: state.view,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<ChroniclerWork> {
+  return match<string, Reaction<ChroniclerWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
+    .with('Conclude', () => (x, { body }) => onConclude(x, body as Conclude))
+    .with('DateEvent', () => (x, { body }) => onDateEvent(x, body as DateEvent))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fence-history.mu:17 */
+function onRegular(x: ChroniclerWork, { ring, members }: Regular): void {
+  const { state } = x
+  state.view = x.wrote(0, members)
+  x.emit(SyncDone$({ kind: 'SyncDone', ring }))
+}
+
+/** spec/cluster/models/fence-history.mu:21 */
+function onAnnounce(x: ChroniclerWork, { word }: Announce): void {
+  x.emit(CastWord$({ kind: 'CastWord', payload: word }))
+}
+
+/** spec/cluster/models/fence-history.mu:22 */
+function onGotWord(x: ChroniclerWork, { payload, from: from2 }: GotWord): void {
+  x.emit(Announced$({ kind: 'Announced', word: payload, from: from2 }))
+}
+
+/** spec/cluster/models/fence-history.mu:23 */
+function onConclude(x: ChroniclerWork, { done: done2 }: Conclude): void {
+  const { self } = x
+  if (x.asked(1, done2)) {
+    x.emit(FencingOver$({ kind: 'FencingOver', node: 1, action: 'reboot', done: true, succeeded: emptySet<Call>() }))
+  } else {
+    x.emit(FencingFailed$({
+      kind: 'FencingFailed',
+      node: 1,
+      action: 'reboot',
+      fencers: List.of<NodeId>(self),
+      retry: 0,
+    }))
+  }
+}
+
+/** spec/cluster/models/fence-history.mu:30 */
+function onDateEvent(x: ChroniclerWork, { event }: DateEvent): void {
+  x.emit(EventDated$({ kind: 'EventDated', event }))
+}
+
+const settings: Settings<ChroniclerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 18, column: 5, text: 'view := members', field: 'view' },
+  /* 1 */ { kind: 'if', file, line: 24, column: 8, text: 'done' },
+]
+
+const rules: Rules<ChroniclerConfig, ChroniclerState> = {
+  state: [
+    { name: 'view', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<ChroniclerState, Open<ChroniclerState>>(before, write),
+}
+
+/** spec/cluster/models/fence-history.mu:13 */
+export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
+  hears: Regular | Announce | GotWord | Conclude | DateEvent,
+  emits: SyncDone | CastWord | Announced | FencingOver | FencingFailed | EventDated,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Chronicler',
+  module: 'cluster/models/fence-history',
+  hash: '6024cd2870ec3917aac75ae4ac721e5d3be06889c7712cd72311796fe39c7833',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [RegularShape, AnnounceShape, GotWordShape, ConcludeShape, DateEventShape],
+  sends: [],
+  emits: [SyncDoneShape, CastWordShape, AnnouncedShape, FencingOverShape, FencingFailedShape, EventDatedShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

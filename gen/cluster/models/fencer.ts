@@ -1,0 +1,646 @@
+// Written by `npm run gen` from spec/cluster/models/fencer.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, emptySet, union, without } from '../../../src/core/ops.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import type { Call, Device, Level, Topology } from '../../cluster/fence-levels.ts'
+import {
+  type FencingOver,
+  FencingOverShape,
+  type FencingWanted,
+  FencingWantedShape,
+  type Rejoined,
+  RejoinedShape,
+  type Request,
+  type Shoot,
+  ShootShape,
+  type Shot,
+  ShotShape,
+  type Survey,
+  SurveyShape,
+  type Surveyed,
+  SurveyedShape,
+} from '../../cluster/fencer.ts'
+import { working } from '../../cluster/models/world.ts'
+import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
+import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
+
+/**
+ * The fencer of node 1, and node 2, which leaves and returns. Level 1 is its management board, level 2 its two power supplies.
+ */
+
+const file = 'spec/cluster/models/fencer.mu'
+
+/**
+ * Choices of the world: the node leaves the ring or is back; the call that is under way fails.
+ * (spec/cluster/models/fencer.mu:10)
+ */
+export type Flap = Rec & { readonly kind: 'Flap' }
+
+/** spec/cluster/models/fencer.mu:11 */
+export type Refuse = Rec & { readonly kind: 'Refuse' }
+
+/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:102) */
+export type SwitchSupply = Rec & { readonly kind: 'SwitchSupply'; readonly device: string; readonly action: string }
+
+/** spec/cluster/models/fencer.mu:103 */
+export type SupplySwitched = Rec & { readonly kind: 'SupplySwitched'; readonly device: string }
+
+/**
+ * Choices of the world: this fencer gets its turn; a new ring that includes the target makes its attempt void.
+ * (spec/cluster/models/fencer.mu:122)
+ */
+export type TakeTurn = Rec & { readonly kind: 'TakeTurn' }
+
+/** spec/cluster/models/fencer.mu:123 */
+export type Merge = Rec & { readonly kind: 'Merge' }
+
+export const FlapShape: RecordShape = { kind: 'record', name: 'Flap', tag: true, fields: [] }
+
+export const RefuseShape: RecordShape = { kind: 'record', name: 'Refuse', tag: true, fields: [] }
+
+export const SwitchSupplyShape: RecordShape = {
+  kind: 'record',
+  name: 'SwitchSupply',
+  tag: true,
+  fields: [{ name: 'device', shape: { kind: 'text' } }, { name: 'action', shape: { kind: 'text' } }],
+}
+
+export const SupplySwitchedShape: RecordShape = {
+  kind: 'record',
+  name: 'SupplySwitched',
+  tag: true,
+  fields: [{ name: 'device', shape: { kind: 'text' } }],
+}
+
+export const TakeTurnShape: RecordShape = { kind: 'record', name: 'TakeTurn', tag: true, fields: [] }
+
+export const MergeShape: RecordShape = { kind: 'record', name: 'Merge', tag: true, fields: [] }
+
+const acts$ = maker<Acts>('kind', 'action')
+const answers$ = maker<Named>('kind')
+const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
+const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
+const Topology$ = maker<Topology>('levels', 'devices')
+const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
+const Ring$ = maker<Ring>('rep', 'seq')
+const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
+const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
+const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
+const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
+const SupplySwitched$ = maker<SupplySwitched>('kind', 'device')
+const SwitchSupply$ = maker<SwitchSupply>('kind', 'device', 'action')
+
+export interface SwitchesConfig {}
+
+export interface SwitchesState {
+  readonly away: boolean
+  /** It has been without power since it was last on the ring. */
+  readonly dead: boolean
+  readonly off: SortedSet<string>
+  /** The device that was called last, and whether it did what it was told. */
+  readonly called: string
+  readonly worked: boolean
+  readonly believed: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type SwitchesGiven = Given<SwitchesConfig>
+type SwitchesReading = Reading<SwitchesConfig, SwitchesState>
+type SwitchesWork = Work<SwitchesConfig, SwitchesState>
+
+type Acts = Rec & { readonly kind: 'acts'; readonly action: string }
+const acts = (action: string): Acts => acts$({ kind: 'acts', action })
+
+const answers: Named = answers$({ kind: 'answers' })
+
+/** The state before `start`. */
+function freshOfSwitches(): SwitchesState {
+  return {
+    away: false,
+    dead: false,
+    off: emptySet<string>(),
+    called: '',
+    worked: false,
+    believed: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSwitches(state: SwitchesState): Open<SwitchesState> {
+  return {
+    away: state.away,
+    dead: state.dead,
+    off: state.off,
+    called: state.called,
+    worked: state.worked,
+    believed: state.believed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSwitches(name: string): Reaction<SwitchesWork> {
+  return match<string, Reaction<SwitchesWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Flap', () => x => onFlap(x))
+    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
+    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Refuse', () => x => onRefuse(x))
+    .with('acts', () => (x, { body }) => onActs(x, body as Acts))
+    .with('answers', () => x => onAnswers(x))
+    .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fencer.mu:27 */
+function onStart(x: SwitchesWork): void {
+  install(x)
+}
+
+/** spec/cluster/models/fencer.mu:28 */
+function onFlap(x: SwitchesWork): void {
+  const { state } = x
+  const restarted = state.dead
+  state.away = x.wrote(1, !state.away)
+  state.dead = x.wrote(2, state.dead && state.away)
+  state.believed = x.wrote(3, false)
+  state.off = x.wrote(4, emptySet<string>())
+  install(x)
+  if (x.asked(5, !state.away)) {
+    x.emit(Rejoined$({ kind: 'Rejoined', node: 2, restarted }))
+  }
+}
+
+/** spec/cluster/models/fencer.mu:47 */
+function onSurvey(x: SwitchesWork, { node }: Survey): void {
+  const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
+  const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
+  x.emit(Surveyed$({
+    kind: 'Surveyed',
+    node,
+    topology: Topology$({
+      levels,
+      devices: new List<Device>(List.of<string>('left', 'right', 'board').items.map(d => alter(working, { name: d }))),
+    }),
+  }))
+}
+
+/** spec/cluster/models/fencer.mu:56 */
+function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
+  const { state } = x
+  state.called = x.wrote(6, device)
+  state.worked = x.wrote(7, true)
+  x.arm(acts(action), 1000)
+}
+
+/** spec/cluster/models/fencer.mu:61 */
+function onRefuse(x: SwitchesWork): void {
+  const { state } = x
+  state.worked = x.wrote(8, false)
+}
+
+/** spec/cluster/models/fencer.mu:62 */
+function onActs(x: SwitchesWork, { action }: Acts): void {
+  const { state } = x
+  if (x.asked(9, state.worked)) {
+    state.off = x.wrote(
+      10,
+      action === 'off'
+        ? union(state.off, setOf<string>([state.called]))
+        : without(state.off, setOf<string>([state.called])),
+    )
+    state.dead = x.wrote(
+      11,
+      state.dead || state.called === 'board' || same(state.off, setOf<string>(['left', 'right'])),
+    )
+  }
+  x.arm(answers, 1000)
+}
+
+/** spec/cluster/models/fencer.mu:69 */
+function onAnswers(x: SwitchesWork): void {
+  const { state } = x
+  x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
+}
+
+/** spec/cluster/models/fencer.mu:70 */
+function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
+  const { state } = x
+  state.believed = x.wrote(12, done2)
+}
+
+/** spec/cluster/models/fencer.mu:38 */
+function install(x: SwitchesWork): void {
+  const { self, state } = x
+  x.emit(Regular$({
+    kind: 'Regular',
+    ring: Ring$({ rep: self, seq: 1 }),
+    members: state.away ? setOf<NodeId>([1]) : setOf<NodeId>([1, 2]),
+  }))
+  if (x.asked(0, state.away)) {
+    x.emit(FencingWanted$({
+      kind: 'FencingWanted',
+      node: 2,
+      request: Request$({
+        name: 'b',
+        action: 'reboot',
+        timeout: 1000,
+        delay: 5000,
+        barred: emptySet<string>(),
+        succeeded: emptySet<Call>(),
+      }),
+    }))
+  }
+}
+
+const settingsOfSwitches: Settings<SwitchesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSwitches: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 40, column: 8, text: 'away' },
+  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'away := not away', field: 'away' },
+  /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'dead := dead and away', field: 'dead' },
+  /* 3 */ { kind: 'assign', file, line: 33, column: 5, text: 'believed := false', field: 'believed' },
+  /* 4 */ { kind: 'assign', file, line: 34, column: 5, text: 'off := {}', field: 'off' },
+  /* 5 */ { kind: 'if', file, line: 36, column: 8, text: 'not away' },
+  /* 6 */ { kind: 'assign', file, line: 57, column: 5, text: 'called := device', field: 'called' },
+  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'worked := true', field: 'worked' },
+  /* 8 */ { kind: 'assign', file, line: 61, column: 15, text: 'worked := false', field: 'worked' },
+  /* 9 */ { kind: 'if', file, line: 63, column: 8, text: 'worked' },
+  /* 10 */ { kind: 'assign', file, line: 64, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
+  /* 11 */ { kind: 'assign', file, line: 65, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
+  /* 12 */ { kind: 'assign', file, line: 70, column: 26, text: 'believed := done', field: 'believed' },
+]
+
+const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
+  state: [
+    { name: 'away', shape: { kind: 'bool' }, durable: false },
+    { name: 'dead', shape: { kind: 'bool' }, durable: false },
+    { name: 'off', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'called', shape: { kind: 'text' }, durable: false },
+    { name: 'worked', shape: { kind: 'bool' }, durable: false },
+    { name: 'believed', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfSwitches,
+  react: reactOfSwitches,
+  draft: (before, write) => produce<SwitchesState, Open<SwitchesState>>(before, write),
+}
+
+/** spec/cluster/models/fencer.mu:13 */
+export const Switches: Machine<SwitchesConfig, SwitchesState, {
+  hears: Flap | Survey | Shoot | Refuse | FencingOver,
+  emits: Regular | FencingWanted | Rejoined | Surveyed | Shot,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Switches',
+  module: 'cluster/models/fencer',
+  hash: 'b72efa879ec916afaf26c5c6c9e7da6f96b1d64fb680069ae13a39dce27c518e',
+  config: settingsOfSwitches.fields,
+  phases: [],
+  state: rulesOfSwitches.state,
+  timers: [
+    { kind: 'record', name: 'acts', tag: true, fields: [{ name: 'action', shape: { kind: 'text' } }] },
+    { kind: 'record', name: 'answers', tag: true, fields: [] },
+  ],
+  receives: [],
+  hears: [FlapShape, SurveyShape, ShootShape, RefuseShape, FencingOverShape],
+  sends: [],
+  emits: [RegularShape, FencingWantedShape, RejoinedShape, SurveyedShape, ShotShape],
+  sites: sitesOfSwitches,
+  rules: rulesOfSwitches,
+  configure: (self, given) => configure(settingsOfSwitches, self, given),
+  initial: (context, kept) => firstState(rulesOfSwitches, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSwitches, context, state, input, watch),
+  quick: quickStep(rulesOfSwitches, copyOfSwitches),
+}
+
+export interface LevelsConfig {}
+
+export interface LevelsState {
+  readonly boardFailed: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type LevelsGiven = Given<LevelsConfig>
+type LevelsReading = Reading<LevelsConfig, LevelsState>
+type LevelsWork = Work<LevelsConfig, LevelsState>
+
+/** The state before `start`. */
+function freshOfLevels(): LevelsState {
+  return {
+    boardFailed: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfLevels(state: LevelsState): Open<LevelsState> {
+  return {
+    boardFailed: state.boardFailed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfLevels(name: string): Reaction<LevelsWork> {
+  return match<string, Reaction<LevelsWork>>(name)
+    .with('start', () => () => {})
+    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
+    .with('Shoot', () => (x, { body, at }) => onShootOfLevels(x, body as Shoot, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fencer.mu:79 */
+function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
+  const { state } = x
+  if (x.asked(0, device === 'board')) {
+    state.boardFailed = x.wrote(1, !done2)
+  }
+}
+
+/** spec/cluster/models/fencer.mu:82 */
+function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
+  const { state } = x
+  x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
+}
+
+const settingsOfLevels: Settings<LevelsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfLevels: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 80, column: 8, text: 'device == "board"' },
+  /* 1 */ { kind: 'assign', file, line: 80, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
+  /* 2 */ { kind: 'assert', file, line: 82, column: 50, text: 'device == "board" or boardFailed' },
+]
+
+const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
+  state: [
+    { name: 'boardFailed', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfLevels,
+  react: reactOfLevels,
+  draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
+}
+
+/** spec/cluster/models/fencer.mu:75 */
+export const Levels: Machine<LevelsConfig, LevelsState> = {
+  kind: 'monitor',
+  name: 'Levels',
+  module: 'cluster/models/fencer',
+  hash: '387c79264f80757a89050a054787737b003482c66cfd7e114c4cc37d52db09c9',
+  config: settingsOfLevels.fields,
+  phases: [],
+  state: rulesOfLevels.state,
+  timers: [],
+  receives: [],
+  hears: [ShotShape, ShootShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfLevels,
+  rules: rulesOfLevels,
+  configure: (self, given) => configure(settingsOfLevels, self, given),
+  initial: (context, kept) => firstState(rulesOfLevels, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfLevels, context, state, input, watch),
+  quick: quickStep(rulesOfLevels, copyOfLevels),
+}
+
+export interface SuppliesConfig {}
+
+export interface SuppliesState {
+  readonly unpowered: SortedSet<string>
+  readonly armed: SortedSet<Named>
+}
+
+type SuppliesGiven = Given<SuppliesConfig>
+type SuppliesReading = Reading<SuppliesConfig, SuppliesState>
+type SuppliesWork = Work<SuppliesConfig, SuppliesState>
+
+/** The state before `start`. */
+function freshOfSupplies(): SuppliesState {
+  return {
+    unpowered: emptySet<string>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSupplies(state: SuppliesState): Open<SuppliesState> {
+  return {
+    unpowered: state.unpowered,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSupplies(name: string): Reaction<SuppliesWork> {
+  return match<string, Reaction<SuppliesWork>>(name)
+    .with('start', () => () => {})
+    .with('SwitchSupply', () => (x, { body, from }) => onSwitchSupply(x, body as SwitchSupply, from))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fencer.mu:110 */
+function onSwitchSupply(x: SuppliesWork, { device, action }: SwitchSupply, peer: NodeId): void {
+  const { self, state } = x
+  state.unpowered = x.wrote(
+    0,
+    action === 'off'
+      ? union(state.unpowered, setOf<string>([device]))
+      : without(state.unpowered, setOf<string>([device])),
+  )
+  if (x.asked(1, same(state.unpowered, setOf<string>(['left', 'right'])))) {
+    x.emit(PoweredOff$({ kind: 'PoweredOff', machine: self }))
+  } else {
+    x.emit(PoweredOn$({ kind: 'PoweredOn', machine: self }))
+  }
+  x.send(SupplySwitched$({ kind: 'SupplySwitched', device }), peer)
+}
+
+const settingsOfSupplies: Settings<SuppliesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSupplies: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 111, column: 5, text: 'unpowered := if action == "off" then unpowered + { device } else unpowered - { device }', field: 'unpowered' },
+  /* 1 */ { kind: 'if', file, line: 112, column: 8, text: 'unpowered == { "left", "right" }' },
+]
+
+const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
+  state: [
+    { name: 'unpowered', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+  ],
+  fresh: freshOfSupplies,
+  react: reactOfSupplies,
+  draft: (before, write) => produce<SuppliesState, Open<SuppliesState>>(before, write),
+}
+
+/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:106) */
+export const Supplies: Machine<SuppliesConfig, SuppliesState, {
+  hears: never,
+  emits: PoweredOff | PoweredOn,
+  messages: SwitchSupply | SupplySwitched,
+}> = {
+  kind: 'machine',
+  name: 'Supplies',
+  module: 'cluster/models/fencer',
+  hash: '0a6ed4f26345d1d98031bebe3e404aec6c6cbcad9f0ae62ade87ed1f8924ddc9',
+  config: settingsOfSupplies.fields,
+  phases: [],
+  state: rulesOfSupplies.state,
+  timers: [],
+  receives: [SwitchSupplyShape],
+  hears: [],
+  sends: [SupplySwitchedShape],
+  emits: [PoweredOffShape, PoweredOnShape],
+  sites: sitesOfSupplies,
+  rules: rulesOfSupplies,
+  configure: (self, given) => configure(settingsOfSupplies, self, given),
+  initial: (context, kept) => firstState(rulesOfSupplies, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSupplies, context, state, input, watch),
+  quick: quickStep(rulesOfSupplies, copyOfSupplies),
+}
+
+export interface SupplyClientConfig {}
+
+export interface SupplyClientState {
+  readonly armed: SortedSet<Named>
+}
+
+type SupplyClientGiven = Given<SupplyClientConfig>
+type SupplyClientReading = Reading<SupplyClientConfig, SupplyClientState>
+type SupplyClientWork = Work<SupplyClientConfig, SupplyClientState>
+
+/** The state before `start`. */
+function freshOfSupplyClient(): SupplyClientState {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSupplyClient(state: SupplyClientState): Open<SupplyClientState> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSupplyClient(name: string): Reaction<SupplyClientWork> {
+  return match<string, Reaction<SupplyClientWork>>(name)
+    .with('start', () => () => {})
+    .with('TakeTurn', () => x => onTakeTurn(x))
+    .with('Merge', () => x => onMerge(x))
+    .with('Survey', () => (x, { body }) => onSurveyOfSupplyClient(x, body as Survey))
+    .with('Shoot', () => (x, { body }) => onShootOfSupplyClient(x, body as Shoot))
+    .with('SupplySwitched', () => (x, { body }) => onSupplySwitched(x, body as SupplySwitched))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fencer.mu:126 */
+function onTakeTurn(x: SupplyClientWork): void {
+  const request = Request$({
+    name: 'c',
+    action: 'reboot',
+    timeout: 1000,
+    delay: 0,
+    barred: emptySet<string>(),
+    succeeded: emptySet<Call>(),
+  })
+  x.emit(FencingWanted$({ kind: 'FencingWanted', node: 3, request }))
+}
+
+/** spec/cluster/models/fencer.mu:130 */
+function onMerge(x: SupplyClientWork): void {
+  x.emit(Regular$({ kind: 'Regular', ring: Ring$({ rep: 1, seq: 1 }), members: setOf<NodeId>([1, 2, 3]) }))
+}
+
+/** spec/cluster/models/fencer.mu:131 */
+function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
+  const level = Level$({ index: 1, selector: 'c', byName: true, devices: List.of<string>('left', 'right') })
+  x.emit(Surveyed$({
+    kind: 'Surveyed',
+    node,
+    topology: Topology$({
+      levels: List.of<Level>(level),
+      devices: new List<Device>(level.devices.items.map(d => alter(working, { name: d }))),
+    }),
+  }))
+}
+
+/** spec/cluster/models/fencer.mu:135 */
+function onShootOfSupplyClient(x: SupplyClientWork, { device, action }: Shoot): void {
+  x.send(SwitchSupply$({ kind: 'SwitchSupply', device, action }), 3)
+}
+
+/** spec/cluster/models/fencer.mu:136 */
+function onSupplySwitched(x: SupplyClientWork, { device }: SupplySwitched): void {
+  x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true }))
+}
+
+const settingsOfSupplyClient: Settings<SupplyClientConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSupplyClient: readonly Site[] = []
+
+const rulesOfSupplyClient: Rules<SupplyClientConfig, SupplyClientState> = {
+  state: [],
+  fresh: freshOfSupplyClient,
+  react: reactOfSupplyClient,
+  draft: (before, write) => produce<SupplyClientState, Open<SupplyClientState>>(before, write),
+}
+
+/** spec/cluster/models/fencer.mu:125 */
+export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
+  hears: TakeTurn | Merge | Survey | Shoot,
+  emits: FencingWanted | Regular | Surveyed | Shot,
+  messages: SupplySwitched | SwitchSupply,
+}> = {
+  kind: 'machine',
+  name: 'SupplyClient',
+  module: 'cluster/models/fencer',
+  hash: '3d036dabea8e775f25e38a6c8b7b9e03e8c6a4248841f6d30938af0bfa5cea96',
+  config: settingsOfSupplyClient.fields,
+  phases: [],
+  state: rulesOfSupplyClient.state,
+  timers: [],
+  receives: [SupplySwitchedShape],
+  hears: [TakeTurnShape, MergeShape, SurveyShape, ShootShape],
+  sends: [SwitchSupplyShape],
+  emits: [FencingWantedShape, RegularShape, SurveyedShape, ShotShape],
+  sites: sitesOfSupplyClient,
+  rules: rulesOfSupplyClient,
+  configure: (self, given) => configure(settingsOfSupplyClient, self, given),
+  initial: (context, kept) => firstState(rulesOfSupplyClient, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSupplyClient, context, state, input, watch),
+  quick: quickStep(rulesOfSupplyClient, copyOfSupplyClient),
+}

@@ -1,0 +1,401 @@
+// Written by `npm run gen` from spec/cluster/models/recovery.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, among, emptyMap, emptySet, has, put, union, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Ask,
+  AskShape,
+  type Cluster,
+  type Ended,
+  EndedShape,
+  type Order,
+  type Run,
+  RunShape,
+  type Settles,
+  SettlesShape,
+} from '../../cluster/controller.ts'
+import { set, trial, value } from '../../cluster/models/cibs.ts'
+import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type Notice, NoticeShape } from '../../cluster/recovery.ts'
+import type { Operation, ResourceEntry } from '../../policy/cib.ts'
+import type { Value } from '../../policy/values.ts'
+
+/**
+ * What agents are told of recoveries: a group of `base` and `service`, which needs it, under the real controller and policy engine.
+ */
+
+const file = 'spec/cluster/models/recovery.mu'
+const { int, itemAt } = partialOps(file)
+
+/**
+ * Choices of the world: `base` dies; its next start fails; its failures are cleaned up; this node goes to standby.
+ * (spec/cluster/models/recovery.mu:14)
+ */
+export type BaseDies = Rec & { readonly kind: 'BaseDies' }
+
+/** spec/cluster/models/recovery.mu:15 */
+export type BaseBreaks = Rec & { readonly kind: 'BaseBreaks' }
+
+/** spec/cluster/models/recovery.mu:16 */
+export type Forgive = Rec & { readonly kind: 'Forgive' }
+
+/** spec/cluster/models/recovery.mu:17 */
+export type StepBack = Rec & { readonly kind: 'StepBack' }
+
+export const BaseDiesShape: RecordShape = { kind: 'record', name: 'BaseDies', tag: true, fields: [] }
+
+export const BaseBreaksShape: RecordShape = { kind: 'record', name: 'BaseBreaks', tag: true, fields: [] }
+
+export const ForgiveShape: RecordShape = { kind: 'record', name: 'Forgive', tag: true, fields: [] }
+
+export const StepBackShape: RecordShape = { kind: 'record', name: 'StepBack', tag: true, fields: [] }
+
+const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
+const works$ = maker<Works>('kind', 'job')
+const Settles$ = maker<Settles>('kind', 'job')
+const CleanUp$ = maker<Order>('kind', 'resource')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+const SetStandby$ = maker<Order>('kind', 'node', 'on')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const Ended$ = maker<Ended>('kind', 'job', 'ending')
+
+export const threshold: number = 3
+
+/** spec/cluster/models/recovery.mu:102 */
+export function grouped(): Cluster {
+  const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
+  const member = alter(itemAt(cib.resources, 0, '104:31'), { parent: 0 })
+  const tries = alter(value('3', null, null), { score: threshold, number: threshold })
+  const resources = List.of<ResourceEntry>(
+    alter(member, {
+      name: 'group',
+      sort: 'Group',
+      parent: null,
+      members: List.of<number>(1, 2),
+      operations: List.of<Operation>(),
+    }),
+    alter(member, { name: 'base', meta: set(mapOf<string, Value>([['migration-threshold', tries]])) }),
+    alter(member, { name: 'service', operations: List.of<Operation>() }),
+  )
+  return Cluster$({ source: '', cib: alter(cib, { resources }), hosts: mapOf<NodeId, number>([[1, 0], [2, 1]]) })
+}
+
+export interface GroupAgentsConfig {
+  readonly settling: SortedSet<string>
+}
+
+export interface GroupAgentsState {
+  readonly active: SortedSet<string>
+  readonly told: SortedMap<string, Notice>
+  /** They were told of a start here, and have heard nothing since. */
+  readonly expecting: SortedSet<string>
+  readonly broken: boolean
+  readonly deaths: number
+  readonly armed: SortedSet<Named>
+}
+
+type GroupAgentsGiven = Given<GroupAgentsConfig>
+type GroupAgentsReading = Reading<GroupAgentsConfig, GroupAgentsState>
+type GroupAgentsWork = Work<GroupAgentsConfig, GroupAgentsState>
+
+type Works = Rec & { readonly kind: 'works'; readonly job: Job }
+const works = (job: Job): Works => works$({ kind: 'works', job })
+
+/** The state before `start`. */
+function freshOfGroupAgents(): GroupAgentsState {
+  return {
+    active: emptySet<string>(),
+    told: emptyMap<string, Notice>(),
+    expecting: emptySet<string>(),
+    broken: false,
+    deaths: 0,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfGroupAgents(state: GroupAgentsState): Open<GroupAgentsState> {
+  return {
+    active: state.active,
+    told: state.told,
+    expecting: state.expecting,
+    broken: state.broken,
+    deaths: state.deaths,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
+  return match<string, Reaction<GroupAgentsWork>>(name)
+    .with('start', () => () => {})
+    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('works', () => (x, { body }) => onWorks(x, body as Works))
+    .with('BaseDies', () => x => onBaseDies(x))
+    .with('BaseBreaks', () => x => onBaseBreaks(x))
+    .with('Forgive', () => x => onForgive(x))
+    .with('StepBack', () => x => onStepBack(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/recovery.mu:37 */
+function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
+  const { state } = x
+  if (x.asked(0, job.task === 'start')) {
+    state.expecting = x.wrote(1, without(state.expecting, setOf<string>([job.name])))
+  }
+  if (notice === null) {
+    x.ignore('it is no stop')
+  } else {
+    const key = job.name
+    state.told = x.wrote(2, put(state.told, key, notice))
+    state.expecting = x.wrote(
+      3,
+      notice.planned === 'Local'
+        ? union(state.expecting, setOf<string>([job.name]))
+        : without(state.expecting, setOf<string>([job.name])),
+    )
+  }
+  if (x.asked(4, job.task === 'monitor')) {
+    end(x, job, has(state.active, job.name) ? 0 : 7)
+  } else {
+    x.arm(works(job), 100)
+  }
+}
+
+/** spec/cluster/models/recovery.mu:52 */
+function onWorks(x: GroupAgentsWork, { job }: Works): void {
+  const { config, state } = x
+  const fails = job.task === 'settle' || job.task === 'start' && job.name === 'base' && state.broken
+  if (x.asked(5, !fails)) {
+    state.active = x.wrote(
+      6,
+      job.task === 'start'
+        ? union(state.active, setOf<string>([job.name]))
+        : without(state.active, setOf<string>([job.name])),
+    )
+  }
+  if (x.asked(7, job.task === 'stop' && has(config.settling, job.name))) {
+    x.emit(Settles$({ kind: 'Settles', job }))
+  }
+  end(x, job, fails ? 1 : 0)
+}
+
+/** spec/cluster/models/recovery.mu:63 */
+function onBaseDies(x: GroupAgentsWork): void {
+  const { state } = x
+  if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
+  state.active = x.wrote(9, without(state.active, setOf<string>(['base'])))
+  state.deaths = x.wrote(10, int(state.deaths + 1, '66:15'))
+}
+
+/** spec/cluster/models/recovery.mu:68 */
+function onBaseBreaks(x: GroupAgentsWork): void {
+  const { state } = x
+  state.broken = x.wrote(11, true)
+}
+
+/** spec/cluster/models/recovery.mu:69 */
+function onForgive(x: GroupAgentsWork): void {
+  x.emit(Ask$({ kind: 'Ask', id: 1, order: CleanUp$({ kind: 'CleanUp', resource: 'base' }) }))
+}
+
+/** spec/cluster/models/recovery.mu:70 */
+function onStepBack(x: GroupAgentsWork): void {
+  const { self } = x
+  x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+}
+
+/** spec/cluster/models/recovery.mu:61 */
+function end(x: GroupAgentsWork, job: Job, code: number): void {
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
+}
+
+const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
+  fields: [
+    { name: 'settling', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
+  ],
+  defaults: {
+    settling: () => emptySet<string>(),
+  },
+  requires: [],
+}
+
+const sitesOfGroupAgents: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 38, column: 8, text: 'job.task == "start"' },
+  /* 1 */ { kind: 'assign', file, line: 38, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
+  /* 2 */ { kind: 'assign', file, line: 42, column: 9, text: 'told[job.name] := n', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 43, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
+  /* 4 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == "monitor"' },
+  /* 5 */ { kind: 'if', file, line: 55, column: 8, text: 'not fails' },
+  /* 6 */ { kind: 'assign', file, line: 56, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 58, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
+  /* 8 */ { kind: 'when', file, line: 64, column: 10, text: '"base" in active', reason: 'it does not run' },
+  /* 9 */ { kind: 'assign', file, line: 65, column: 5, text: 'active := active - { "base" }', field: 'active' },
+  /* 10 */ { kind: 'assign', file, line: 66, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
+  /* 11 */ { kind: 'assign', file, line: 68, column: 19, text: 'broken := true', field: 'broken' },
+]
+
+const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
+  state: [
+    { name: 'active', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'told', shape: { kind: 'map', key: { kind: 'text' }, of: NoticeShape }, durable: false },
+    { name: 'expecting', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'broken', shape: { kind: 'bool' }, durable: false },
+    { name: 'deaths', shape: { kind: 'int' }, durable: false },
+  ],
+  fresh: freshOfGroupAgents,
+  react: reactOfGroupAgents,
+  draft: (before, write) => produce<GroupAgentsState, Open<GroupAgentsState>>(before, write),
+}
+
+/** Agents that remember what their last stop told them. (spec/cluster/models/recovery.mu:22) */
+export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
+  hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
+  emits: Ended | Settles | Ask,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'GroupAgents',
+  module: 'cluster/models/recovery',
+  hash: '3c290798267b1658319dfe5e530e84f1401586c85eb4f31e7248929e759561aa',
+  config: settingsOfGroupAgents.fields,
+  phases: [],
+  state: rulesOfGroupAgents.state,
+  timers: [{ kind: 'record', name: 'works', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
+  receives: [],
+  hears: [RunShape, BaseDiesShape, BaseBreaksShape, ForgiveShape, StepBackShape],
+  sends: [],
+  emits: [EndedShape, SettlesShape, AskShape],
+  sites: sitesOfGroupAgents,
+  rules: rulesOfGroupAgents,
+  configure: (self, given) => configure(settingsOfGroupAgents, self, given),
+  initial: (context, kept) => firstState(rulesOfGroupAgents, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfGroupAgents, context, state, input, watch),
+  quick: quickStep(rulesOfGroupAgents, copyOfGroupAgents),
+}
+
+export interface AnnouncementsConfig {}
+
+export interface AnnouncementsState {
+  /** Where an agent that asks for settling stops may get one. */
+  readonly owed: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type AnnouncementsGiven = Given<AnnouncementsConfig>
+type AnnouncementsReading = Reading<AnnouncementsConfig, AnnouncementsState>
+type AnnouncementsWork = Work<AnnouncementsConfig, AnnouncementsState>
+
+/** The state before `start`. */
+function freshOfAnnouncements(): AnnouncementsState {
+  return {
+    owed: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfAnnouncements(state: AnnouncementsState): Open<AnnouncementsState> {
+  return {
+    owed: state.owed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
+  return match<string, Reaction<AnnouncementsWork>>(name)
+    .with('start', () => () => {})
+    .with('Settles', () => (x, { at }) => onSettles(x, at))
+    .with('Run', () => (x, { body, at }) => onRunOfAnnouncements(x, body as Run, at))
+    .with('Announce', () => (x, { body, at }) => onAnnounce(x, body as Announce, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/recovery.mu:80 */
+function onSettles(x: AnnouncementsWork, node: NodeId): void {
+  const { state } = x
+  state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/models/recovery.mu:81 */
+function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
+  const { state } = x
+  x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
+  x.assert(2, 'onStopsOnly', notice !== null === among<string>(job.task, 'stop', 'settle'))
+  x.assert(3, 'onlyIfAsked', job.task !== 'settle' || job.name === 'service' && has(state.owed, node))
+  if (x.asked(4, job.name === 'service' && among<string>(job.task, 'settle', 'start'))) {
+    state.owed = x.wrote(5, without(state.owed, setOf<NodeId>([node])))
+  }
+}
+
+/** spec/cluster/models/recovery.mu:93 */
+function onAnnounce(x: AnnouncementsWork, { word }: Announce, node: NodeId): void {
+  x.assert(6, 'changesNothing', word.kind === 'Ran' ? word.job.task !== 'settle' : true)
+}
+
+const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfAnnouncements: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 80, column: 24, text: 'owed := owed + { node }', field: 'owed' },
+  /* 1 */ { kind: 'assert', file, line: 83, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
+  /* 2 */ { kind: 'assert', file, line: 88, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
+  /* 3 */ { kind: 'assert', file, line: 90, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
+  /* 4 */ { kind: 'if', file, line: 91, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
+  /* 5 */ { kind: 'assign', file, line: 91, column: 70, text: 'owed := owed - { node }', field: 'owed' },
+  /* 6 */ { kind: 'assert', file, line: 95, column: 28, text: 'match word { Ran(job, _) => job.task != "settle" _ => true }' },
+]
+
+const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
+  state: [
+    { name: 'owed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfAnnouncements,
+  react: reactOfAnnouncements,
+  draft: (before, write) => produce<AnnouncementsState, Open<AnnouncementsState>>(before, write),
+}
+
+/** spec/cluster/models/recovery.mu:75 */
+export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
+  kind: 'monitor',
+  name: 'Announcements',
+  module: 'cluster/models/recovery',
+  hash: 'c81a4e8454bb7e65b8ba73473caef721d79c35de5ec9d25ef1a95efd30243a3d',
+  config: settingsOfAnnouncements.fields,
+  phases: [],
+  state: rulesOfAnnouncements.state,
+  timers: [],
+  receives: [],
+  hears: [SettlesShape, RunShape, AnnounceShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfAnnouncements,
+  rules: rulesOfAnnouncements,
+  configure: (self, given) => configure(settingsOfAnnouncements, self, given),
+  initial: (context, kept) => firstState(rulesOfAnnouncements, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfAnnouncements, context, state, input, watch),
+  quick: quickStep(rulesOfAnnouncements, copyOfAnnouncements),
+}

@@ -1,0 +1,714 @@
+// Written by `npm run gen` from spec/cluster/models/remote-world.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, concat, emptySet, keepPairs, negate, take } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Cluster, type Released, ReleasedShape, type Run, RunShape } from '../../cluster/controller.ts'
+import { type Shoot, ShootShape } from '../../cluster/fencer.ts'
+import { set, trial, value } from '../../cluster/models/cibs.ts'
+import {
+  type Booted,
+  BootedShape,
+  type Dark,
+  DarkShape,
+  type Gone,
+  GoneShape,
+  type Here,
+  HereShape,
+  type Kill,
+  type KillDaemon,
+  KillDaemonShape,
+  KillShape,
+  type Twice,
+  TwiceShape,
+  type Welcome,
+  WelcomeShape,
+} from '../../cluster/models/world.ts'
+import {
+  type Activated,
+  ActivatedShape,
+  type Deactivated,
+  DeactivatedShape,
+  type PoweredOff,
+  PoweredOffShape,
+} from '../../cluster/properties.ts'
+import { type Prepare, PrepareShape, type Prepared, PreparedShape } from '../../cluster/remote-nodes.ts'
+import type { Cib, Constraint, Location } from '../../policy/cib.ts'
+import { infinity } from '../../policy/scores.ts'
+import type { Rule, Value } from '../../policy/values.ts'
+import {
+  type Attached,
+  AttachedShape,
+  type Detached,
+  DetachedShape,
+  type Linked,
+  LinkedShape,
+  type Place,
+  type Unlinked,
+  UnlinkedShape,
+} from '../../satellite/satellite.ts'
+import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+
+/**
+ * The controller's world with one satellite. Adoption is reduced to what `satellite` guarantees: the first member of a quorate ring
+ * connects, and the satellite takes no bond of an earlier ring than the last.
+ */
+
+const file = 'spec/cluster/models/remote-world.mu'
+const { int, itemAt, min, replaceAt, within } = partialOps(file)
+
+/** spec/cluster/models/remote-world.mu:42 */
+export type Knock = Rec & { readonly kind: 'Knock'; readonly ring: Ring }
+
+/** spec/cluster/models/remote-world.mu:43 */
+export type Opened = Rec & { readonly kind: 'Opened'; readonly ring: Ring }
+
+/** The satellite has started, or has seen its connection break. (spec/cluster/models/remote-world.mu:45) */
+export type Listening = Rec & { readonly kind: 'Listening' }
+
+/** spec/cluster/models/remote-world.mu:46 */
+export type Closed = Rec & { readonly kind: 'Closed' }
+
+/**
+ * Faults at the satellite: its connection breaks; the same, and it stays out of reach; it is back in reach.
+ * (spec/cluster/models/remote-world.mu:49)
+ */
+export type Snap = Rec & { readonly kind: 'Snap' }
+
+/** spec/cluster/models/remote-world.mu:50 */
+export type Isolate = Rec & { readonly kind: 'Isolate' }
+
+/** spec/cluster/models/remote-world.mu:51 */
+export type Reconnect = Rec & { readonly kind: 'Reconnect' }
+
+export const KnockShape: RecordShape = {
+  kind: 'record',
+  name: 'Knock',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
+
+export const OpenedShape: RecordShape = {
+  kind: 'record',
+  name: 'Opened',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
+
+export const ListeningShape: RecordShape = { kind: 'record', name: 'Listening', tag: true, fields: [] }
+
+export const ClosedShape: RecordShape = { kind: 'record', name: 'Closed', tag: true, fields: [] }
+
+export const SnapShape: RecordShape = { kind: 'record', name: 'Snap', tag: true, fields: [] }
+
+export const IsolateShape: RecordShape = { kind: 'record', name: 'Isolate', tag: true, fields: [] }
+
+export const ReconnectShape: RecordShape = { kind: 'record', name: 'Reconnect', tag: true, fields: [] }
+
+const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
+const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
+const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
+const Places$ = maker<Constraint>('kind', '_1')
+const Ring$ = maker<Ring>('rep', 'seq')
+const Knock$ = maker<Knock>('kind', 'ring')
+const Closed$ = maker<Closed>('kind')
+const Linked$ = maker<Linked>('kind', 'satellite')
+const Prepared$ = maker<Prepared>('kind', 'satellite', 'tenure', 'directive', 'notice', 'call')
+const Unlinked$ = maker<Unlinked>('kind', 'satellite')
+const Here$ = maker<Here>('kind')
+const Booted$ = maker<Booted>('kind', 'boots')
+const Listening$ = maker<Listening>('kind')
+const Opened$ = maker<Opened>('kind', 'ring')
+const Place$ = maker<Place>('ring', 'index', 'part')
+const Attached$ = maker<Attached>('kind', 'parent', 'bond')
+const Detached$ = maker<Detached>('kind')
+const Dark$ = maker<Dark>('kind')
+
+export const outpost: NodeId = 1
+
+export const seats: SortedMap<NodeId, number> = mapOf<NodeId, number>([[1, 0], [3, 1], [4, 2], [5, 3]])
+
+/** The satellite is `a`, and so the first choice for `web`. (spec/cluster/models/remote-world.mu:27) */
+export function withSatellite(members: number): Cluster {
+  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '28:46')), true, List.of<number>())
+  cib = alter(cib, {
+    nodes: replaceAt(
+      cib.nodes,
+      0,
+      alter(itemAt(cib.nodes, 0, '29:3'), {
+        permanent: concat(
+          itemAt(cib.nodes, 0, '29:29').permanent,
+          set(mapOf<string, Value>([['#satellite', value('true', null, null)]])),
+        ),
+      }),
+      '29:3',
+    ),
+  })
+  return Cluster$({ source: '', cib, hosts: keepPairs(seats, (n, h) => h <= members) })
+}
+
+/** `web` is banned from the satellite. (spec/cluster/models/remote-world.mu:34) */
+export function besideSatellite(members: number): Cluster {
+  let cluster: Cluster = withSatellite(members)
+  const there = Attribute$({
+    kind: 'Attribute',
+    name: '#satellite',
+    test: 'Defined',
+    than: value('', null, null),
+    as: 'Text',
+  })
+  const ban = Location$({
+    name: '',
+    resource: 0,
+    role: 0,
+    rule: there,
+    score: negate(infinity),
+    attribute: null,
+    discovery: '',
+  })
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: ban })) }),
+  })
+  return cluster
+}
+
+export interface AdopterConfig {}
+
+export interface AdopterState {
+  readonly formed: Ring
+  readonly chosen: boolean
+  readonly open: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type AdopterGiven = Given<AdopterConfig>
+type AdopterReading = Reading<AdopterConfig, AdopterState>
+type AdopterWork = Work<AdopterConfig, AdopterState>
+
+/** The state before `start`. */
+function freshOfAdopter({ self }: AdopterGiven): AdopterState {
+  return {
+    formed: Ring$({ rep: self, seq: 0 }),
+    chosen: false,
+    open: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfAdopter(state: AdopterState): Open<AdopterState> {
+  return {
+    formed: state.formed,
+    chosen: state.chosen,
+    open: state.open,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfAdopter(name: string): Reaction<AdopterWork> {
+  return match<string, Reaction<AdopterWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .with('Opened', () => x => onOpened(x))
+    .with('Listening', () => x => onListening(x))
+    .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
+    .with('Prepare', () => (x, { body }) => onPrepare(x, body as Prepare))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/remote-world.mu:59 */
+function onRegular(x: AdopterWork, { ring }: Regular): void {
+  const { state } = x
+  state.formed = x.wrote(2, ring)
+}
+
+/** spec/cluster/models/remote-world.mu:60 */
+function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
+  const { self, state } = x
+  state.chosen = x.wrote(3, quorate && self === min(members, '61:35'))
+  if (x.asked(4, state.chosen && !state.open)) {
+    x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
+  }
+  if (!x.asked(5, state.open && !state.chosen)) return x.refuse(5) // it keeps what it has
+  x.send(Closed$({ kind: 'Closed' }), outpost)
+  close(x)
+}
+
+/** spec/cluster/models/remote-world.mu:67 */
+function onOpened(x: AdopterWork): void {
+  const { state } = x
+  close(x)
+  state.open = x.wrote(6, state.chosen)
+  if (x.asked(7, state.chosen)) {
+    x.emit(Linked$({ kind: 'Linked', satellite: outpost }))
+  } else {
+    x.send(Closed$({ kind: 'Closed' }), outpost)
+  }
+}
+
+/** spec/cluster/models/remote-world.mu:72 */
+function onListening(x: AdopterWork): void {
+  const { state } = x
+  close(x)
+  if (x.asked(8, state.chosen)) {
+    x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
+  }
+}
+
+/** spec/cluster/models/remote-world.mu:76 */
+function onGone(x: AdopterWork, { peer }: Gone): void {
+  if (x.asked(9, peer === outpost)) {
+    close(x)
+  }
+}
+
+/** spec/cluster/models/remote-world.mu:83 */
+function onPrepare(x: AdopterWork, { satellite, tenure, directive, notice }: Prepare): void {
+  x.emit(Prepared$({ kind: 'Prepared', satellite, tenure, directive, notice, call: '' }))
+}
+
+/** spec/cluster/models/remote-world.mu:79 */
+function close(x: AdopterWork): void {
+  const { state } = x
+  if (x.asked(0, state.open)) {
+    x.emit(Unlinked$({ kind: 'Unlinked', satellite: outpost }))
+  }
+  state.open = x.wrote(1, false)
+}
+
+const settingsOfAdopter: Settings<AdopterConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfAdopter: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 80, column: 8, text: 'open' },
+  /* 1 */ { kind: 'assign', file, line: 81, column: 5, text: 'open := false', field: 'open' },
+  /* 2 */ { kind: 'assign', file, line: 59, column: 22, text: 'formed := ring', field: 'formed' },
+  /* 3 */ { kind: 'assign', file, line: 61, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
+  /* 4 */ { kind: 'if', file, line: 62, column: 8, text: 'chosen and not open' },
+  /* 5 */ { kind: 'when', file, line: 63, column: 10, text: 'open and not chosen', reason: 'it keeps what it has' },
+  /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'open := chosen', field: 'open' },
+  /* 7 */ { kind: 'if', file, line: 70, column: 8, text: 'chosen' },
+  /* 8 */ { kind: 'if', file, line: 74, column: 8, text: 'chosen' },
+  /* 9 */ { kind: 'if', file, line: 77, column: 8, text: 'peer == outpost' },
+]
+
+const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
+  state: [
+    { name: 'formed', shape: RingShape, durable: false },
+    { name: 'chosen', shape: { kind: 'bool' }, durable: false },
+    { name: 'open', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfAdopter,
+  react: reactOfAdopter,
+  draft: (before, write) => produce<AdopterState, Open<AdopterState>>(before, write),
+}
+
+/** spec/cluster/models/remote-world.mu:53 */
+export const Adopter: Machine<AdopterConfig, AdopterState, {
+  hears: Regular | QuorumChanged | Gone | Prepare,
+  emits: Unlinked | Linked | Prepared,
+  messages: Opened | Listening | Knock | Closed,
+}> = {
+  kind: 'machine',
+  name: 'Adopter',
+  module: 'cluster/models/remote-world',
+  hash: 'a5d974be5bffd115e581336ea1b74f69e60d65ce238552cb707aed7fddfa2e45',
+  config: settingsOfAdopter.fields,
+  phases: [],
+  state: rulesOfAdopter.state,
+  timers: [],
+  receives: [OpenedShape, ListeningShape],
+  hears: [RegularShape, QuorumChangedShape, GoneShape, PrepareShape],
+  sends: [KnockShape, ClosedShape],
+  emits: [UnlinkedShape, LinkedShape, PreparedShape],
+  sites: sitesOfAdopter,
+  rules: rulesOfAdopter,
+  configure: (self, given) => configure(settingsOfAdopter, self, given),
+  initial: (context, kept) => firstState(rulesOfAdopter, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfAdopter, context, state, input, watch),
+  quick: quickStep(rulesOfAdopter, copyOfAdopter),
+}
+
+export interface OutpostConfig {
+  readonly room: NodeId
+  readonly members: SortedSet<NodeId>
+}
+
+export interface OutpostState {
+  readonly latest: number
+  readonly welcomed: boolean
+  readonly isolated: boolean
+  readonly parent: NodeId | null
+  readonly armed: SortedSet<Named>
+}
+
+type OutpostGiven = Given<OutpostConfig>
+type OutpostReading = Reading<OutpostConfig, OutpostState>
+type OutpostWork = Work<OutpostConfig, OutpostState>
+
+/** The state before `start`. */
+function freshOfOutpost(): OutpostState {
+  return {
+    latest: 0,
+    welcomed: false,
+    isolated: false,
+    parent: null,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOutpost(state: OutpostState): Open<OutpostState> {
+  return {
+    latest: state.latest,
+    welcomed: state.welcomed,
+    isolated: state.isolated,
+    parent: state.parent,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOutpost(name: string): Reaction<OutpostWork> {
+  return match<string, Reaction<OutpostWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Welcome', () => (x, { body }) => onWelcome(x, body as Welcome))
+    .with('Knock', () => (x, { body, from }) => onKnock(x, body as Knock, from))
+    .with('Closed', () => (x, { from }) => onClosed(x, from))
+    .with('Gone', () => (x, { body }) => onGoneOfOutpost(x, body as Gone))
+    .with('Snap', () => x => onSnap(x))
+    .with('Isolate', () => x => onIsolate(x))
+    .with('Reconnect', () => x => onReconnect(x))
+    .with('KillDaemon', () => x => onKillDaemon(x))
+    .with('Kill', () => x => onKill(x))
+    .with('Released', () => x => onReleased(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/remote-world.mu:101 */
+function onStart(x: OutpostWork): void {
+  const { config } = x
+  x.send(Here$({ kind: 'Here' }), config.room)
+}
+
+/** spec/cluster/models/remote-world.mu:102 */
+function onWelcome(x: OutpostWork, { boots }: Welcome): void {
+  const { config, state } = x
+  state.welcomed = x.wrote(4, true)
+  x.emit(Booted$({ kind: 'Booted', boots }))
+  x.send(Listening$({ kind: 'Listening' }), config.members)
+}
+
+/** spec/cluster/models/remote-world.mu:107 */
+function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
+  const { state } = x
+  // it is not reached, or has a later bond
+  if (!x.asked(5, state.welcomed && !state.isolated && ring.seq >= state.latest)) return x.refuse(5)
+  state.latest = x.wrote(6, ring.seq)
+  state.parent = x.wrote(7, peer)
+  x.send(Opened$({ kind: 'Opened', ring }), peer)
+  x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
+}
+
+/** spec/cluster/models/remote-world.mu:114 */
+function onClosed(x: OutpostWork, peer: NodeId): void {
+  detach(x, peer)
+}
+
+/** spec/cluster/models/remote-world.mu:115 */
+function onGoneOfOutpost(x: OutpostWork, { peer }: Gone): void {
+  detach(x, peer)
+}
+
+/** spec/cluster/models/remote-world.mu:121 */
+function onSnap(x: OutpostWork): void {
+  snap(x)
+}
+
+/** spec/cluster/models/remote-world.mu:122 */
+function onIsolate(x: OutpostWork): void {
+  const { state } = x
+  state.isolated = x.wrote(8, true)
+  snap(x)
+}
+
+/** spec/cluster/models/remote-world.mu:131 */
+function onReconnect(x: OutpostWork): void {
+  const { config, state } = x
+  if (!x.asked(9, state.isolated)) return x.refuse(9) // it is in reach
+  state.isolated = x.wrote(10, false)
+  x.send(Listening$({ kind: 'Listening' }), config.members)
+}
+
+/** spec/cluster/models/remote-world.mu:136 */
+function onKillDaemon(x: OutpostWork): void {
+  end(x)
+}
+
+/** spec/cluster/models/remote-world.mu:137 */
+function onKill(x: OutpostWork): void {
+  end(x)
+}
+
+/** spec/cluster/models/remote-world.mu:138 */
+function onReleased(x: OutpostWork): void {
+  end(x)
+}
+
+/** spec/cluster/models/remote-world.mu:116 */
+function detach(x: OutpostWork, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(0, state.parent === peer)) return // an earlier parent
+  state.parent = x.wrote(1, null)
+  x.emit(Detached$({ kind: 'Detached' }))
+}
+
+/** spec/cluster/models/remote-world.mu:126 */
+function snap(x: OutpostWork): void {
+  const { self, state } = x
+  if (!x.asked(2, state.parent !== null)) return // it has no connection
+  x.send(Listening$({ kind: 'Listening' }), state.parent ?? self)
+  detach(x, state.parent ?? self)
+}
+
+/** spec/cluster/models/remote-world.mu:139 */
+function end(x: OutpostWork): void {
+  const { state } = x
+  if (!x.asked(3, state.welcomed)) return // for an earlier incarnation
+  x.emit(Dark$({ kind: 'Dark' }))
+}
+
+const settingsOfOutpost: Settings<OutpostConfig> = {
+  fields: [
+    { name: 'room', shape: { kind: 'node' }, optional: false },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
+  ],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfOutpost: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 117, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 127, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 140, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 103, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 5 */ { kind: 'when', file, line: 108, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'it is not reached, or has a later bond' },
+  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 8 */ { kind: 'assign', file, line: 123, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 9 */ { kind: 'when', file, line: 132, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 10 */ { kind: 'assign', file, line: 133, column: 5, text: 'isolated := false', field: 'isolated' },
+]
+
+const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
+  state: [
+    { name: 'latest', shape: { kind: 'int' }, durable: true },
+    { name: 'welcomed', shape: { kind: 'bool' }, durable: false },
+    { name: 'isolated', shape: { kind: 'bool' }, durable: false },
+    { name: 'parent', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfOutpost,
+  react: reactOfOutpost,
+  draft: (before, write) => produce<OutpostState, Open<OutpostState>>(before, write),
+}
+
+/** spec/cluster/models/remote-world.mu:88 */
+export const Outpost: Machine<OutpostConfig, OutpostState, {
+  hears: Gone | Snap | Isolate | Reconnect | Kill | Released,
+  emits: Detached | Dark | Booted | Attached,
+  messages: Welcome | Knock | Closed | KillDaemon | Listening | Here | Opened,
+}> = {
+  kind: 'machine',
+  name: 'Outpost',
+  module: 'cluster/models/remote-world',
+  hash: '906c9348a0dcb9979e715f7e2704a3e2f263988935b3962838a38e9ff6c4a58d',
+  config: settingsOfOutpost.fields,
+  phases: [],
+  state: rulesOfOutpost.state,
+  timers: [],
+  receives: [WelcomeShape, KnockShape, ClosedShape, KillDaemonShape],
+  hears: [GoneShape, SnapShape, IsolateShape, ReconnectShape, KillShape, ReleasedShape],
+  sends: [ListeningShape, HereShape, OpenedShape],
+  emits: [DetachedShape, DarkShape, BootedShape, AttachedShape],
+  sites: sitesOfOutpost,
+  rules: rulesOfOutpost,
+  configure: (self, given) => configure(settingsOfOutpost, self, given),
+  initial: (context, kept) => firstState(rulesOfOutpost, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOutpost, context, state, input, watch),
+  quick: quickStep(rulesOfOutpost, copyOfOutpost),
+}
+
+export interface OnSatelliteConfig {}
+
+export interface OnSatelliteState {
+  readonly running: boolean
+  readonly starts: number
+  readonly stopped: boolean
+  readonly shot: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type OnSatelliteGiven = Given<OnSatelliteConfig>
+type OnSatelliteReading = Reading<OnSatelliteConfig, OnSatelliteState>
+type OnSatelliteWork = Work<OnSatelliteConfig, OnSatelliteState>
+
+/** The state before `start`. */
+function freshOfOnSatellite(): OnSatelliteState {
+  return {
+    running: false,
+    starts: 0,
+    stopped: false,
+    shot: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOnSatellite(state: OnSatelliteState): Open<OnSatelliteState> {
+  return {
+    running: state.running,
+    starts: state.starts,
+    stopped: state.stopped,
+    shot: state.shot,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
+  return match<string, Reaction<OnSatelliteWork>>(name)
+    .with('start', () => () => {})
+    .with('Run', () => (x, { body, at }) => onRun(x, body as Run, at))
+    .with('Activated', () => (x, { at }) => onActivated(x, at))
+    .with('Deactivated', () => (x, { at }) => onDeactivated(x, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOff(x, body as PoweredOff, at))
+    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('Twice', () => (x, { at }) => onTwice(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/remote-world.mu:157 */
+function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
+  x.assert(1, 'startedOnce', job.task !== 'start' || !state.running)
+  if (x.asked(2, job.task === 'stop')) {
+    state.stopped = x.wrote(3, true)
+  }
+}
+
+/** spec/cluster/models/remote-world.mu:162 */
+function onActivated(x: OnSatelliteWork, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
+  state.running = x.wrote(5, true)
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '165:5'))
+}
+
+/** spec/cluster/models/remote-world.mu:167 */
+function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
+  const { state } = x
+  if (x.asked(7, node === outpost)) {
+    state.running = x.wrote(8, false)
+  }
+}
+
+/** spec/cluster/models/remote-world.mu:170 */
+function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId): void {
+  const { state } = x
+  if (x.asked(9, machine === outpost)) {
+    state.running = x.wrote(10, false)
+  }
+}
+
+/** spec/cluster/models/remote-world.mu:173 */
+function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
+  const { state } = x
+  if (x.asked(11, target === outpost)) {
+    state.shot = x.wrote(12, true)
+  }
+}
+
+/** spec/cluster/models/remote-world.mu:176 */
+function onTwice(x: OnSatelliteWork, node: NodeId): void {
+  x.assert(13, 'oneAtATime', false)
+}
+
+const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfOnSatellite: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 158, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 159, column: 25, text: 'job.task != "start" or not running' },
+  /* 2 */ { kind: 'if', file, line: 160, column: 8, text: 'job.task == "stop"' },
+  /* 3 */ { kind: 'assign', file, line: 160, column: 29, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 163, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 164, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 165, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 168, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 168, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 171, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 171, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 174, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 174, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 176, column: 41, text: 'false' },
+]
+
+const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
+  state: [
+    { name: 'running', shape: { kind: 'bool' }, durable: false },
+    { name: 'starts', shape: { kind: 'int', min: 0, max: 2 }, durable: false },
+    { name: 'stopped', shape: { kind: 'bool' }, durable: false },
+    { name: 'shot', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfOnSatellite,
+  react: reactOfOnSatellite,
+  draft: (before, write) => produce<OnSatelliteState, Open<OnSatelliteState>>(before, write),
+}
+
+/** What has happened to the satellite and its resource. (spec/cluster/models/remote-world.mu:150) */
+export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
+  kind: 'monitor',
+  name: 'OnSatellite',
+  module: 'cluster/models/remote-world',
+  hash: '9e36ee092507210fe472d6bc9e4809531ee8b4507075fa17ea4a1869d1ac6403',
+  config: settingsOfOnSatellite.fields,
+  phases: [],
+  state: rulesOfOnSatellite.state,
+  timers: [],
+  receives: [],
+  hears: [RunShape, ActivatedShape, DeactivatedShape, PoweredOffShape, ShootShape, TwiceShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfOnSatellite,
+  rules: rulesOfOnSatellite,
+  configure: (self, given) => configure(settingsOfOnSatellite, self, given),
+  initial: (context, kept) => firstState(rulesOfOnSatellite, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOnSatellite, context, state, input, watch),
+  quick: quickStep(rulesOfOnSatellite, copyOfOnSatellite),
+}

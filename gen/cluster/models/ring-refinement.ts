@@ -1,0 +1,230 @@
+// Written by `npm run gen` from spec/cluster/models/ring-refinement.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, append, emptySet, size } from '../../../src/core/ops.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, same } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../../cluster/controller.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+
+/** The abstract ring under the controller's models (`Room`), against EVS and votequorum on two nodes. */
+
+const file = 'spec/cluster/models/ring-refinement.mu'
+
+/** spec/cluster/models/ring-refinement.mu:12 */
+export type Utter = Rec & { readonly kind: 'Utter' }
+
+/**
+ * A ring as the controller's side sees it: its members, its quorum, and whose words were delivered on it, in order.
+ * (spec/cluster/models/ring-refinement.mu:15)
+ */
+export type Seen = Rec & {
+  readonly members: SortedSet<NodeId>
+  readonly quorate: boolean
+  readonly heard: List<NodeId>
+}
+
+export const UtterShape: RecordShape = { kind: 'record', name: 'Utter', tag: true, fields: [] }
+
+export const SeenShape: RecordShape = {
+  kind: 'record',
+  name: 'Seen',
+  tag: false,
+  fields: [
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'heard', shape: { kind: 'list', of: { kind: 'node' } } },
+  ],
+}
+
+const Ring$ = maker<Ring>('rep', 'seq')
+const Seen$ = maker<Seen>('members', 'quorate', 'heard')
+const GoesOn$ = maker<CibWord>('kind', 'ring')
+const Announce$ = maker<Announce>('kind', 'word')
+
+export interface OnlookerConfig {}
+
+export interface OnlookerState {
+  readonly ring: Ring
+  /** As of the last signal. */
+  readonly latest: Seen
+  /** The same, but a new ring shows only once it is synchronised. */
+  readonly synced: Seen
+  readonly syncing: boolean
+  readonly uttered: boolean
+  /** A word was delivered on a later ring than it was said on. */
+  readonly carried: boolean
+  /** The latest ring has the members of the one before. */
+  readonly repeated: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type OnlookerGiven = Given<OnlookerConfig>
+type OnlookerReading = Reading<OnlookerConfig, OnlookerState>
+type OnlookerWork = Work<OnlookerConfig, OnlookerState>
+
+/** The state before `start`. */
+function fresh({ self }: OnlookerGiven): OnlookerState {
+  return {
+    ring: Ring$({ rep: self, seq: 0 }),
+    latest: Seen$({ members: emptySet<NodeId>(), quorate: false, heard: List.of<NodeId>() }),
+    synced: Seen$({ members: emptySet<NodeId>(), quorate: false, heard: List.of<NodeId>() }),
+    syncing: false,
+    uttered: false,
+    carried: false,
+    repeated: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: OnlookerState): Open<OnlookerState> {
+  return {
+    ring: state.ring,
+    latest: state.latest,
+    synced: state.synced,
+    syncing: state.syncing,
+    uttered: state.uttered,
+    carried: state.carried,
+    repeated: state.repeated,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<OnlookerWork> {
+  return match<string, Reaction<OnlookerWork>>(name)
+    .with('start', () => () => {})
+    .with('Utter', () => x => onUtter(x))
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
+    .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/ring-refinement.mu:32 */
+function onUtter(x: OnlookerWork): void {
+  const { state } = x
+  // one word, on a synchronised ring of both
+  if (!x.asked(3, !state.uttered && !state.syncing && size(state.synced.members) === 2)) return x.refuse(3)
+  state.uttered = x.wrote(4, true)
+  x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
+}
+
+/** spec/cluster/models/ring-refinement.mu:37 */
+function onRegular(x: OnlookerWork, { members }: Regular): void {
+  const { state } = x
+  state.syncing = x.wrote(5, true)
+  state.repeated = x.wrote(6, same(members, state.latest.members))
+  state.latest = x.wrote(7, alter(state.latest, { members, heard: List.of<NodeId>() }))
+}
+
+/** spec/cluster/models/ring-refinement.mu:42 */
+function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
+  const { state } = x
+  see(x, alter(state.latest, { quorate }))
+}
+
+/** spec/cluster/models/ring-refinement.mu:43 */
+function onAnnounced(x: OnlookerWork, { word, from: from2 }: Announced): void {
+  const { state } = x
+  if (x.asked(8, same(word, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
+    see(x, alter(state.latest, { heard: append(state.latest.heard, from2) }))
+  } else {
+    state.carried = x.wrote(9, true)
+  }
+}
+
+/** spec/cluster/models/ring-refinement.mu:50 */
+function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
+  const { state } = x
+  state.ring = x.wrote(10, done2)
+  state.syncing = x.wrote(11, false)
+  see(x, state.latest)
+}
+
+/** spec/cluster/models/ring-refinement.mu:55 */
+function see(x: OnlookerWork, now: Seen): void {
+  const { state } = x
+  state.latest = x.wrote(0, now)
+  if (x.asked(1, !state.syncing)) {
+    state.synced = x.wrote(2, now)
+  }
+}
+
+const settings: Settings<OnlookerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 56, column: 5, text: 'latest := now', field: 'latest' },
+  /* 1 */ { kind: 'if', file, line: 57, column: 8, text: 'not syncing' },
+  /* 2 */ { kind: 'assign', file, line: 57, column: 22, text: 'synced := now', field: 'synced' },
+  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'one word, on a synchronised ring of both' },
+  /* 4 */ { kind: 'assign', file, line: 34, column: 5, text: 'uttered := true', field: 'uttered' },
+  /* 5 */ { kind: 'assign', file, line: 38, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 6 */ { kind: 'assign', file, line: 39, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
+  /* 7 */ { kind: 'assign', file, line: 40, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
+  /* 8 */ { kind: 'if', file, line: 44, column: 8, text: 'word == GoesOn(ring) and not syncing' },
+  /* 9 */ { kind: 'assign', file, line: 47, column: 7, text: 'carried := true', field: 'carried' },
+  /* 10 */ { kind: 'assign', file, line: 51, column: 5, text: 'ring := done', field: 'ring' },
+  /* 11 */ { kind: 'assign', file, line: 52, column: 5, text: 'syncing := false', field: 'syncing' },
+]
+
+const rules: Rules<OnlookerConfig, OnlookerState> = {
+  state: [
+    { name: 'ring', shape: RingShape, durable: false },
+    { name: 'latest', shape: SeenShape, durable: false },
+    { name: 'synced', shape: SeenShape, durable: false },
+    { name: 'syncing', shape: { kind: 'bool' }, durable: false },
+    { name: 'uttered', shape: { kind: 'bool' }, durable: false },
+    { name: 'carried', shape: { kind: 'bool' }, durable: false },
+    { name: 'repeated', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<OnlookerState, Open<OnlookerState>>(before, write),
+}
+
+/** In the place of the controller, above either ring. (spec/cluster/models/ring-refinement.mu:18) */
+export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
+  hears: Utter | Regular | QuorumChanged | Announced | SyncDone,
+  emits: Announce,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Onlooker',
+  module: 'cluster/models/ring-refinement',
+  hash: '5b8b5022c6211e3787bddc04c1ad2c4e0d858b27938e1504b44cd1554aecb0e2',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [UtterShape, RegularShape, QuorumChangedShape, AnnouncedShape, SyncDoneShape],
+  sends: [],
+  emits: [AnnounceShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

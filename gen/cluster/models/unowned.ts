@@ -1,0 +1,158 @@
+// Written by `npm run gen` from spec/cluster/models/unowned.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, Site } from '../../../src/core/machine.ts'
+import { alter, append, emptySet, has, size, union, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import { type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Cluster, type Ended, EndedShape, type Run, RunShape } from '../../cluster/controller.ts'
+import { ticketed } from '../../cluster/models/cibs.ts'
+import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import type { Cib, Constraint, Ticket } from '../../policy/cib.ts'
+
+/** A site in which `web` needs the ticket `shop`, and `replica` its absence. */
+
+const file = 'spec/cluster/models/unowned.mu'
+const { itemAt } = partialOps(file)
+
+const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
+const Unowned$ = maker<Constraint>('kind', '_1')
+const takes$ = maker<Takes>('kind', 'job')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const Ended$ = maker<Ended>('kind', 'job', 'ending')
+
+/** spec/cluster/models/unowned.mu:14 */
+export function withReplica(given2: Cluster): Cluster {
+  let cib: Cib = ticketed(given2, 'stop').cib
+  const replica = Ticket$({ ticket: 'shop', resource: size(cib.resources), role: 0, loss: '' })
+  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '17:42'), { name: 'replica' })) })
+  cib = alter(cib, { constraints: append(cib.constraints, Unowned$({ kind: 'Unowned', _1: replica })) })
+  return alter(given2, { cib })
+}
+
+export interface TwoAgentsConfig {}
+
+export interface TwoAgentsState {
+  readonly services: SortedSet<string>
+  readonly armed: SortedSet<Named>
+}
+
+type TwoAgentsGiven = Given<TwoAgentsConfig>
+type TwoAgentsReading = Reading<TwoAgentsConfig, TwoAgentsState>
+type TwoAgentsWork = Work<TwoAgentsConfig, TwoAgentsState>
+
+type Takes = Rec & { readonly kind: 'takes'; readonly job: Job }
+const takes = (job: Job): Takes => takes$({ kind: 'takes', job })
+
+/** The state before `start`. */
+function fresh(): TwoAgentsState {
+  return {
+    services: emptySet<string>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: TwoAgentsState): Open<TwoAgentsState> {
+  return {
+    services: state.services,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<TwoAgentsWork> {
+  return match<string, Reaction<TwoAgentsWork>>(name)
+    .with('start', () => () => {})
+    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('takes', () => (x, { body }) => onTakes(x, body as Takes))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/unowned.mu:29 */
+function onRun(x: TwoAgentsWork, { job }: Run): void {
+  const { state } = x
+  if (x.asked(2, job.task === 'start')) {
+    state.services = x.wrote(3, union(state.services, setOf<string>([job.name])))
+  }
+  if (x.asked(4, job.interval === 0)) {
+    x.arm(takes(job), 1000)
+  } else {
+    finish(x, job)
+  }
+}
+
+/** spec/cluster/models/unowned.mu:33 */
+function onTakes(x: TwoAgentsWork, { job }: Takes): void {
+  finish(x, job)
+}
+
+/** spec/cluster/models/unowned.mu:34 */
+function finish(x: TwoAgentsWork, job: Job): void {
+  const { state } = x
+  if (x.asked(0, job.task === 'stop')) {
+    state.services = x.wrote(1, without(state.services, setOf<string>([job.name])))
+  }
+  const code: number = job.task === 'monitor' && !has(state.services, job.name) ? 7 : 0
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
+}
+
+const settings: Settings<TwoAgentsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 35, column: 8, text: 'job.task == "stop"' },
+  /* 1 */ { kind: 'assign', file, line: 35, column: 29, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 30, column: 8, text: 'job.task == "start"' },
+  /* 3 */ { kind: 'assign', file, line: 30, column: 30, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 31, column: 8, text: 'job.interval == 0' },
+]
+
+const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
+  state: [
+    { name: 'services', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<TwoAgentsState, Open<TwoAgentsState>>(before, write),
+}
+
+/**
+ * A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
+ * (spec/cluster/models/unowned.mu:23)
+ */
+export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, emits: Ended, messages: never }> = {
+  kind: 'machine',
+  name: 'TwoAgents',
+  module: 'cluster/models/unowned',
+  hash: '53ff1f3a6016eaaa8c4cd7eb0a1e2ef2a182d36e80f1ac031da09b6c449b46a6',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'takes', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
+  receives: [],
+  hears: [RunShape],
+  sends: [],
+  emits: [EndedShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

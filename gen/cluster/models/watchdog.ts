@@ -1,0 +1,669 @@
+// Written by `npm run gen` from spec/cluster/models/watchdog.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import {
+  alter,
+  append,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  has,
+  intersect,
+  merge,
+  size,
+  union,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type CibWord,
+  CibWordShape,
+  type Cluster,
+  type Departing,
+  DepartingShape,
+  type Report,
+  type Serving,
+  ServingShape,
+  type Synchronized,
+  SynchronizedShape,
+} from '../../cluster/controller.ts'
+import {
+  type AwaitReset,
+  AwaitResetShape,
+  type ResetOver,
+  ResetOverShape,
+  type SelfFencing,
+  SelfFencingShape,
+} from '../../cluster/fencer.ts'
+import { set, trial, value } from '../../cluster/models/cibs.ts'
+import { type Job, untouched } from '../../cluster/outcomes.ts'
+import type { Absence } from '../../cluster/peers.ts'
+import { type PoweredOff, PoweredOffShape } from '../../cluster/properties.ts'
+import {
+  type ArmWatchdog,
+  ArmWatchdogShape,
+  type DisarmWatchdog,
+  DisarmWatchdogShape,
+  type FeedWatchdog,
+  FeedWatchdogShape,
+  type WatchdogArmed,
+  WatchdogArmedShape,
+} from '../../cluster/watchdog.ts'
+import type { ResourceEntry } from '../../policy/cib.ts'
+import type { Value } from '../../policy/values.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
+
+/**
+ * Node 1 has a watchdog, and the others count on it. Time is that of node 1's clock and device, taken to be as slow as drift allows,
+ * while the others' clocks are as fast.
+ */
+
+const file = 'spec/cluster/models/watchdog.mu'
+const { div, int, max, min } = partialOps(file)
+
+/** spec/cluster/models/watchdog.mu:12 */
+export type NewView = Rec & { readonly kind: 'NewView'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
+
+/** spec/cluster/models/watchdog.mu:13 */
+export type CastWord = Rec & { readonly kind: 'CastWord'; readonly payload: CibWord }
+
+/** spec/cluster/models/watchdog.mu:14 */
+export type GotWord = Rec & { readonly kind: 'GotWord'; readonly payload: CibWord; readonly from: NodeId }
+
+/**
+ * Faults: a node notices no later membership change, and hears only itself; the daemon of node 1 stalls before its next write; it
+ * continues; it dies; another program feeds the device. (spec/cluster/models/watchdog.mu:18)
+ */
+export type Deafen = Rec & { readonly kind: 'Deafen' }
+
+/** spec/cluster/models/watchdog.mu:19 */
+export type Stall = Rec & { readonly kind: 'Stall' }
+
+/** spec/cluster/models/watchdog.mu:20 */
+export type Proceed = Rec & { readonly kind: 'Proceed' }
+
+/** spec/cluster/models/watchdog.mu:21 */
+export type Perish = Rec & { readonly kind: 'Perish' }
+
+/** spec/cluster/models/watchdog.mu:22 */
+export type Meddle = Rec & { readonly kind: 'Meddle' }
+
+/** A stop has failed on node 1, and no device can fence it. (spec/cluster/models/watchdog.mu:24) */
+export type Condemn = Rec & { readonly kind: 'Condemn' }
+
+/** spec/cluster/models/watchdog.mu:25 */
+export type Depart = Rec & { readonly kind: 'Depart'; readonly vacant: boolean }
+
+/** spec/cluster/models/watchdog.mu:26 */
+export type Bitten = Rec & { readonly kind: 'Bitten' }
+
+export const NewViewShape: RecordShape = {
+  kind: 'record',
+  name: 'NewView',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const CastWordShape: RecordShape = {
+  kind: 'record',
+  name: 'CastWord',
+  tag: true,
+  fields: [{ name: 'payload', shape: CibWordShape }],
+}
+
+export const GotWordShape: RecordShape = {
+  kind: 'record',
+  name: 'GotWord',
+  tag: true,
+  fields: [{ name: 'payload', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const DeafenShape: RecordShape = { kind: 'record', name: 'Deafen', tag: true, fields: [] }
+
+export const StallShape: RecordShape = { kind: 'record', name: 'Stall', tag: true, fields: [] }
+
+export const ProceedShape: RecordShape = { kind: 'record', name: 'Proceed', tag: true, fields: [] }
+
+export const PerishShape: RecordShape = { kind: 'record', name: 'Perish', tag: true, fields: [] }
+
+export const MeddleShape: RecordShape = { kind: 'record', name: 'Meddle', tag: true, fields: [] }
+
+export const CondemnShape: RecordShape = { kind: 'record', name: 'Condemn', tag: true, fields: [] }
+
+export const DepartShape: RecordShape = {
+  kind: 'record',
+  name: 'Depart',
+  tag: true,
+  fields: [{ name: 'vacant', shape: { kind: 'bool' } }],
+}
+
+export const BittenShape: RecordShape = { kind: 'record', name: 'Bitten', tag: true, fields: [] }
+
+const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
+const Ticks$ = maker<CibWord>('kind', 'now')
+const CastWord$ = maker<CastWord>('kind', 'payload')
+const AwaitsReset$ = maker<CibWord>('kind', 'ring', 'node', 'time')
+const Announced$ = maker<Announced>('kind', 'word', 'from')
+const Serving$ = maker<Serving>('kind', 'quorate')
+const AwaitReset$ = maker<AwaitReset>('kind', 'node')
+const Departing$ = maker<Departing>('kind', 'vacant')
+const Ring$ = maker<Ring>('rep', 'seq')
+const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
+const Report$ = maker<Report>(
+  'quorate',
+  'fresh',
+  'departed',
+  'since',
+  'panics',
+  'now',
+  'own',
+  'cleanups',
+  'unprobed',
+  'absences',
+  'seen',
+)
+const Brings$ = maker<CibWord>('kind', 'ring', 'report')
+const bite$ = maker<Named>('kind')
+const boot$ = maker<Named>('kind')
+const WatchdogArmed$ = maker<WatchdogArmed>('kind')
+const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
+const Bitten$ = maker<Bitten>('kind')
+
+/** spec/cluster/models/watchdog.mu:28 */
+export function withTimeout(all: SortedSet<NodeId>, ms: number): Cluster {
+  return Cluster$({
+    source: '',
+    cib: alter(trial(List.of<string>('a'), true, List.of<number>()), {
+      resources: List.of<ResourceEntry>(),
+      settings: set(mapOf<string, Value>([['stonith-watchdog-timeout', value('', null, ms)]])),
+    }),
+    hosts: mapOf<NodeId, number>(all.items.map(n => [n, 0] as const)),
+  })
+}
+
+export interface WatchdogPeersConfig {
+  readonly all: SortedSet<NodeId>
+  /** Votes for quorum. */
+  readonly quorum: number
+  readonly timeout: number
+  /** In percent, of each clock. */
+  readonly drift: number
+}
+
+export interface WatchdogPeersState {
+  readonly view: SortedSet<NodeId>
+  readonly seq: number
+  readonly proposals: List<number>
+  readonly reported: SortedSet<NodeId>
+  readonly seen: SortedMap<NodeId, number>
+  readonly deaf: boolean
+  readonly believes: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type WatchdogPeersGiven = Given<WatchdogPeersConfig>
+type WatchdogPeersReading = Reading<WatchdogPeersConfig, WatchdogPeersState>
+type WatchdogPeersWork = Work<WatchdogPeersConfig, WatchdogPeersState>
+
+/** The state before `start`. */
+function freshOfWatchdogPeers(): WatchdogPeersState {
+  return {
+    view: emptySet<NodeId>(),
+    seq: 0,
+    proposals: List.of<number>(),
+    reported: emptySet<NodeId>(),
+    seen: emptyMap<NodeId, number>(),
+    deaf: false,
+    believes: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfWatchdogPeers(state: WatchdogPeersState): Open<WatchdogPeersState> {
+  return {
+    view: state.view,
+    seq: state.seq,
+    proposals: state.proposals,
+    reported: state.reported,
+    seen: state.seen,
+    deaf: state.deaf,
+    believes: state.believes,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfWatchdogPeers(name: string): Reaction<WatchdogPeersWork> {
+  return match<string, Reaction<WatchdogPeersWork>>(name)
+    .with('start', () => () => {})
+    .with('Deafen', () => x => onDeafen(x))
+    .with('NewView', () => (x, { body }) => onNewView(x, body as NewView))
+    .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
+    .with('SelfFencing', () => (x, { body }) => onSelfFencing(x, body as SelfFencing))
+    .with('Depart', () => (x, { body }) => onDepart(x, body as Depart))
+    .with('Condemn', () => x => onCondemn(x))
+    .with('ResetOver', () => (x, { body }) => onResetOver(x, body as ResetOver))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/watchdog.mu:58 */
+function onDeafen(x: WatchdogPeersWork): void {
+  const { state } = x
+  state.deaf = x.wrote(5, true)
+}
+
+/**
+ * The world does not number its views, so the members agree on a number first.
+ * (spec/cluster/models/watchdog.mu:61)
+ */
+function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
+  const { state } = x
+  if (!x.asked(6, !state.deaf)) return x.refuse(6) // it stays on its ring
+  state.view = x.wrote(7, members)
+  state.reported = x.wrote(8, emptySet<NodeId>())
+  x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '65:39') }) }))
+}
+
+/** spec/cluster/models/watchdog.mu:94 */
+function onAnnounce(x: WatchdogPeersWork, { word }: Announce): void {
+  x.emit(CastWord$({ kind: 'CastWord', payload: word }))
+}
+
+/** spec/cluster/models/watchdog.mu:95 */
+function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): void {
+  const { config, self, state } = x
+  if (!x.asked(9, !state.deaf || from2 === self)) return x.refuse(9) // it is not of its ring
+  if (payload.kind === 'Ticks') {
+    const { now: number2 } = payload
+    propose(x, number2)
+  } else if (payload.kind === 'AwaitsReset') {
+    const { ring, node, time } = payload
+    x.emit(Announced$({
+      kind: 'Announced',
+      word: AwaitsReset$({
+        kind: 'AwaitsReset',
+        ring,
+        node,
+        time: div(int(time * int(100 - config.drift, '100:59'), '100:51'), int(100 + config.drift, '100:84'), '100:51'),
+      }),
+      from: from2,
+    }))
+  } else {
+    x.emit(Announced$({ kind: 'Announced', word: payload, from: from2 }))
+  }
+  if (!x.asked(10, payload.kind === 'Brings')) return x.refuse(10) // it is no report
+  state.reported = x.wrote(11, union(state.reported, setOf<NodeId>([from2])))
+  if (x.asked(12, same(state.reported, state.view))) {
+    x.emit(Serving$({ kind: 'Serving', quorate: size(state.view) >= config.quorum }))
+  }
+}
+
+/** spec/cluster/models/watchdog.mu:110 */
+function onSelfFencing(x: WatchdogPeersWork, { nodes }: SelfFencing): void {
+  const { self, state } = x
+  if (x.asked(13, has(nodes, 1) && self !== 1 && self === max(state.view, '111:45'))) {
+    x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
+  }
+}
+
+/** spec/cluster/models/watchdog.mu:113 */
+function onDepart(x: WatchdogPeersWork, { vacant }: Depart): void {
+  x.emit(Departing$({ kind: 'Departing', vacant }))
+}
+
+/** spec/cluster/models/watchdog.mu:114 */
+function onCondemn(x: WatchdogPeersWork): void {
+  x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
+}
+
+/** spec/cluster/models/watchdog.mu:115 */
+function onResetOver(x: WatchdogPeersWork, { done: done2 }: ResetOver): void {
+  const { state } = x
+  state.believes = x.wrote(14, done2)
+}
+
+/** spec/cluster/models/watchdog.mu:67 */
+function propose(x: WatchdogPeersWork, number2: number): void {
+  const { state } = x
+  state.proposals = x.wrote(0, append(state.proposals, number2))
+  if (!x.asked(1, size(state.proposals) === size(state.view))) return // not all have proposed one
+  state.seq = x.wrote(2, max(state.proposals, '70:12'))
+  state.proposals = x.wrote(3, List.of<number>())
+  install(x, Ring$({ rep: min(state.view, '72:23'), seq: state.seq }), state.view)
+}
+
+/** spec/cluster/models/watchdog.mu:74 */
+function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): void {
+  const { config, state } = x
+  state.seen = x.wrote(
+    4,
+    merge(
+      state.seen,
+      mapOf<NodeId, number>(intersect(members, setOf<NodeId>([1])).items.map(n => [n, ring.seq] as const)),
+    ),
+  )
+  x.emit(Regular$({ kind: 'Regular', ring, members }))
+  x.emit(SyncDone$({ kind: 'SyncDone', ring }))
+  x.emit(Synchronized$({
+    kind: 'Synchronized',
+    cluster: withTimeout(config.all, config.timeout),
+    changed: emptySet<string>(),
+  }))
+  const report = Report$({
+    quorate: true,
+    fresh: false,
+    departed: false,
+    since: 0,
+    panics: false,
+    now: 0,
+    own: untouched,
+    cleanups: emptySet<string>(),
+    unprobed: emptySet<Job>(),
+    absences: emptyMap<NodeId, Absence>(),
+    seen: dropKeys(state.seen, members),
+  })
+  x.emit(CastWord$({ kind: 'CastWord', payload: Brings$({ kind: 'Brings', ring, report }) }))
+}
+
+const settingsOfWatchdogPeers: Settings<WatchdogPeersConfig> = {
+  fields: [
+    { name: 'all', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
+    { name: 'quorum', shape: { kind: 'int' }, optional: true },
+    { name: 'timeout', shape: { kind: 'int' }, optional: true },
+    { name: 'drift', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    quorum: () => 2,
+    timeout: () => -1,
+    drift: () => 4,
+  },
+  requires: [],
+}
+
+const sitesOfWatchdogPeers: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 68, column: 5, text: 'proposals := append(proposals, number)', field: 'proposals' },
+  /* 1 */ { kind: 'when', file, line: 69, column: 10, text: 'size(proposals) == size(view)', reason: 'not all have proposed one' },
+  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'seq := max(proposals)', field: 'seq' },
+  /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'proposals := []', field: 'proposals' },
+  /* 4 */ { kind: 'assign', file, line: 75, column: 5, text: 'seen := seen + { n: ring.seq for n in members & { 1 } }', field: 'seen' },
+  /* 5 */ { kind: 'assign', file, line: 58, column: 15, text: 'deaf := true', field: 'deaf' },
+  /* 6 */ { kind: 'when', file, line: 62, column: 10, text: 'not deaf', reason: 'it stays on its ring' },
+  /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'view := members', field: 'view' },
+  /* 8 */ { kind: 'assign', file, line: 64, column: 5, text: 'reported := {}', field: 'reported' },
+  /* 9 */ { kind: 'when', file, line: 96, column: 10, text: 'not deaf or from == self', reason: 'it is not of its ring' },
+  /* 10 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is Brings(_, _)', reason: 'it is no report' },
+  /* 11 */ { kind: 'assign', file, line: 106, column: 5, text: 'reported := reported + { from }', field: 'reported' },
+  /* 12 */ { kind: 'if', file, line: 107, column: 8, text: 'reported == view' },
+  /* 13 */ { kind: 'if', file, line: 111, column: 8, text: '1 in nodes and self != 1 and self == max(view)' },
+  /* 14 */ { kind: 'assign', file, line: 115, column: 24, text: 'believes := done', field: 'believes' },
+]
+
+const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
+  state: [
+    { name: 'view', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'seq', shape: { kind: 'int' }, durable: false },
+    { name: 'proposals', shape: { kind: 'list', of: { kind: 'int' } }, durable: false },
+    { name: 'reported', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'deaf', shape: { kind: 'bool' }, durable: false },
+    { name: 'believes', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfWatchdogPeers,
+  react: reactOfWatchdogPeers,
+  draft: (before, write) => produce<WatchdogPeersState, Open<WatchdogPeersState>>(before, write),
+}
+
+/** In place of the ring, the controller and the fencer. (spec/cluster/models/watchdog.mu:40) */
+export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
+  hears: Deafen | NewView | Announce | GotWord | SelfFencing | Depart | Condemn | ResetOver,
+  emits: Regular | SyncDone | Synchronized | CastWord | Announced | Serving | AwaitReset | Departing,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'WatchdogPeers',
+  module: 'cluster/models/watchdog',
+  hash: 'a4862a95ca73e69a110b39b30522e250f2a56676ef12bb16b406fb26c95371ad',
+  config: settingsOfWatchdogPeers.fields,
+  phases: [],
+  state: rulesOfWatchdogPeers.state,
+  timers: [],
+  receives: [],
+  hears: [
+    DeafenShape,
+    NewViewShape,
+    AnnounceShape,
+    GotWordShape,
+    SelfFencingShape,
+    DepartShape,
+    CondemnShape,
+    ResetOverShape,
+  ],
+  sends: [],
+  emits: [
+    RegularShape,
+    SyncDoneShape,
+    SynchronizedShape,
+    CastWordShape,
+    AnnouncedShape,
+    ServingShape,
+    AwaitResetShape,
+    DepartingShape,
+  ],
+  sites: sitesOfWatchdogPeers,
+  rules: rulesOfWatchdogPeers,
+  configure: (self, given) => configure(settingsOfWatchdogPeers, self, given),
+  initial: (context, kept) => firstState(rulesOfWatchdogPeers, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfWatchdogPeers, context, state, input, watch),
+  quick: quickStep(rulesOfWatchdogPeers, copyOfWatchdogPeers),
+}
+
+export type WatchdogChipPhase = 'Writing' | 'Stalling' | 'Stalled' | 'Closed'
+
+export interface WatchdogChipConfig {
+  readonly takes: number
+  readonly magicClose: boolean
+}
+
+export interface WatchdogChipState {
+  readonly phase: WatchdogChipPhase
+  readonly armed: SortedSet<Named>
+}
+
+type WatchdogChipGiven = Given<WatchdogChipConfig>
+type WatchdogChipReading = Reading<WatchdogChipConfig, WatchdogChipState>
+type WatchdogChipWork = Work<WatchdogChipConfig, WatchdogChipState>
+
+const bite: Named = bite$({ kind: 'bite' })
+
+const boot: Named = boot$({ kind: 'boot' })
+
+/** The state before `start`. */
+function freshOfWatchdogChip(): WatchdogChipState {
+  return {
+    phase: 'Writing',
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfWatchdogChip(state: WatchdogChipState): Open<WatchdogChipState> {
+  return {
+    phase: state.phase,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfWatchdogChip(name: string, phase: WatchdogChipPhase): Reaction<WatchdogChipWork> {
+  return match<string, Reaction<WatchdogChipWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('boot', () => ignoring('it lets time pass where no watchdog is armed'))
+    .with('ArmWatchdog', () => x => onArmWatchdog(x))
+    .with('FeedWatchdog', () => x => onFeedWatchdog(x))
+    .with('DisarmWatchdog', () => x => onDisarmWatchdog(x))
+    .with('Stall', () => x => onStall(x))
+    .with('Proceed', () => x => onProceed(x))
+    .with('Perish', () => x => onPerish(x))
+    .with('Meddle', () => x => onMeddle(x))
+    .with('bite', () => x => onBite(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/watchdog.mu:128 */
+function onStart(x: WatchdogChipWork): void {
+  x.arm(boot, 1000)
+}
+
+/** spec/cluster/models/watchdog.mu:134 */
+function onArmWatchdog(x: WatchdogChipWork): void {
+  const { config, state } = x
+  if (!x.asked(1, state.phase === 'Writing')) return x.refuse(1) // the daemon does not run
+  x.arm(bite, config.takes)
+  x.emit(WatchdogArmed$({ kind: 'WatchdogArmed' }))
+}
+
+/** spec/cluster/models/watchdog.mu:139 */
+function onFeedWatchdog(x: WatchdogChipWork): void {
+  const { state } = x
+  if (x.asked(2, state.phase === 'Writing')) {
+    feed(x)
+  }
+  if (x.asked(3, state.phase === 'Stalling')) {
+    x.become(4, 'Stalled')
+  }
+}
+
+/** spec/cluster/models/watchdog.mu:143 */
+function onDisarmWatchdog(x: WatchdogChipWork): void {
+  x.cancel(bite)
+}
+
+/** spec/cluster/models/watchdog.mu:144 */
+function onStall(x: WatchdogChipWork): void {
+  const { state } = x
+  if (x.asked(5, state.phase === 'Writing')) {
+    x.become(6, 'Stalling')
+  }
+}
+
+/** spec/cluster/models/watchdog.mu:147 */
+function onProceed(x: WatchdogChipWork): void {
+  const { state } = x
+  if (!x.asked(7, state.phase === 'Stalled')) return x.refuse(7) // no write is waiting
+  x.become(8, 'Writing')
+  feed(x)
+}
+
+/** spec/cluster/models/watchdog.mu:152 */
+function onPerish(x: WatchdogChipWork): void {
+  const { config } = x
+  x.become(9, 'Closed')
+  if (x.asked(10, config.magicClose)) {
+    feed(x)
+  } else {
+    x.cancel(bite)
+  }
+}
+
+/** spec/cluster/models/watchdog.mu:156 */
+function onMeddle(x: WatchdogChipWork): void {
+  feed(x)
+}
+
+/** spec/cluster/models/watchdog.mu:157 */
+function onBite(x: WatchdogChipWork): void {
+  const { self } = x
+  x.emit(PoweredOff$({ kind: 'PoweredOff', machine: self }))
+  x.emit(Bitten$({ kind: 'Bitten' }))
+}
+
+/** spec/cluster/models/watchdog.mu:131 */
+function feed(x: WatchdogChipWork): void {
+  const { config, state } = x
+  if (x.asked(0, has(state.armed, bite))) {
+    x.arm(bite, config.takes)
+  }
+}
+
+const settingsOfWatchdogChip: Settings<WatchdogChipConfig> = {
+  fields: [
+    { name: 'takes', shape: { kind: 'duration' }, optional: false },
+    { name: 'magicClose', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    magicClose: () => true,
+  },
+  requires: [],
+}
+
+const sitesOfWatchdogChip: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 132, column: 8, text: 'armed(bite)' },
+  /* 1 */ { kind: 'when', file, line: 135, column: 10, text: 'phase == Writing', reason: 'the daemon does not run' },
+  /* 2 */ { kind: 'if', file, line: 140, column: 8, text: 'phase == Writing' },
+  /* 3 */ { kind: 'if', file, line: 141, column: 8, text: 'phase == Stalling' },
+  /* 4 */ { kind: 'assign', file, line: 141, column: 28, text: 'become Stalled', field: 'phase' },
+  /* 5 */ { kind: 'if', file, line: 145, column: 8, text: 'phase == Writing' },
+  /* 6 */ { kind: 'assign', file, line: 145, column: 27, text: 'become Stalling', field: 'phase' },
+  /* 7 */ { kind: 'when', file, line: 148, column: 10, text: 'phase == Stalled', reason: 'no write is waiting' },
+  /* 8 */ { kind: 'assign', file, line: 149, column: 5, text: 'become Writing', field: 'phase' },
+  /* 9 */ { kind: 'assign', file, line: 153, column: 5, text: 'become Closed', field: 'phase' },
+  /* 10 */ { kind: 'if', file, line: 154, column: 8, text: 'config.magicClose' },
+]
+
+const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {
+  state: [],
+  fresh: freshOfWatchdogChip,
+  react: reactOfWatchdogChip,
+  draft: (before, write) => produce<WatchdogChipState, Open<WatchdogChipState>>(before, write),
+}
+
+/** The device and Linux's driver. (spec/cluster/models/watchdog.mu:119) */
+export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
+  hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | Perish | Meddle,
+  emits: WatchdogArmed | PoweredOff | Bitten,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'WatchdogChip',
+  module: 'cluster/models/watchdog',
+  hash: '69c16a807228f19ab76458bb2f28552324a29269d01ae60ade3feb94a3fb9538',
+  config: settingsOfWatchdogChip.fields,
+  phases: ['Writing', 'Stalling', 'Stalled', 'Closed'],
+  state: rulesOfWatchdogChip.state,
+  timers: [
+    { kind: 'record', name: 'bite', tag: true, fields: [] },
+    { kind: 'record', name: 'boot', tag: true, fields: [] },
+  ],
+  receives: [],
+  hears: [ArmWatchdogShape, FeedWatchdogShape, DisarmWatchdogShape, StallShape, ProceedShape, PerishShape, MeddleShape],
+  sends: [],
+  emits: [WatchdogArmedShape, PoweredOffShape, BittenShape],
+  sites: sitesOfWatchdogChip,
+  rules: rulesOfWatchdogChip,
+  configure: (self, given) => configure(settingsOfWatchdogChip, self, given),
+  initial: (context, kept) => firstState(rulesOfWatchdogChip, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfWatchdogChip, context, state, input, watch),
+  quick: quickStep(rulesOfWatchdogChip, copyOfWatchdogChip),
+}

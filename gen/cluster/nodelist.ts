@@ -1,0 +1,555 @@
+// Written by `npm run gen` from spec/cluster/nodelist.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  intersect,
+  keysOf,
+  mapValues,
+  merge,
+  only,
+  pairs,
+  put,
+  size,
+  toSet,
+  union,
+  valuesOf,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
+
+/**
+ * The nodes of the CIB follow the nodelist of corosync.conf, where that says `dynamic: 1`.
+ *
+ * Each node reads its own file, and tells the ring what it lists. All members then decide the same at the same place of the ring's
+ * order, so nobody acts for the others, and no death leaves a change half done. A node is added when it is listed and has joined. It
+ * is removed when a reload has taken it off the list and it is known to run nothing; never because it is down.
+ */
+
+const file = 'spec/cluster/nodelist.mu'
+const { valueAt } = partialOps(file)
+
+/**
+ * What one file says, as a whole and by node id. `version` is `totem.config_version`; no `ids` means no nodelist.
+ * (spec/cluster/nodelist.mu:11)
+ */
+export type Listing = Rec & { readonly dynamic: boolean; readonly version: number; readonly ids: SortedSet<NodeId> }
+
+/**
+ * What a member tells the ring. `delisted`: nodes that a reload in this life took off its list. `entry`: itself, as a CIB has nodes.
+ * (spec/cluster/nodelist.mu:14)
+ */
+export type Snapshot = Rec & {
+  readonly ring: Ring
+  readonly listing: Listing
+  readonly delisted: SortedSet<NodeId>
+  readonly entry: NodeEntry | null
+}
+
+/**
+ * The nodes of the CIB by their names, and those that are away and known to run nothing.
+ * (spec/cluster/nodelist.mu:17)
+ */
+export type Roster = Rec & {
+  readonly quorate: boolean
+  readonly names: SortedMap<NodeId, string>
+  readonly gone: SortedSet<NodeId>
+}
+
+/** Why the CIB does not follow the nodelist for a node. (spec/cluster/nodelist.mu:20) */
+export type Obstacle = 'Mismatch' | 'Unlisted' | 'NameTaken' | 'StillOnline' | 'Unclean' | 'NotDynamic'
+
+/** From the host: the file was read anew. (spec/cluster/nodelist.mu:23) */
+export type Relisted = Rec & { readonly kind: 'Relisted'; readonly listing: Listing; readonly succeeded: boolean }
+
+/** To all members in the ring's order. And back. (spec/cluster/nodelist.mu:25) */
+export type ShareNodelist = Rec & { readonly kind: 'ShareNodelist'; readonly snapshot: Snapshot }
+
+/** spec/cluster/nodelist.mu:26 */
+export type NodelistShared = Rec & {
+  readonly kind: 'NodelistShared'
+  readonly snapshot: Snapshot
+  readonly from: NodeId
+}
+
+/** From the controller, whenever it may have changed. And back. (spec/cluster/nodelist.mu:28) */
+export type RosterIs = Rec & { readonly kind: 'RosterIs'; readonly roster: Roster }
+
+/** spec/cluster/nodelist.mu:29 */
+export type Amend = Rec & {
+  readonly kind: 'Amend'
+  readonly added: SortedMap<NodeId, NodeEntry>
+  readonly removed: SortedSet<NodeId>
+}
+
+/** To the host: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:31) */
+export type PeersAre = Rec & { readonly kind: 'PeersAre'; readonly peers: SortedSet<NodeId> }
+
+/** To the operator, once for each obstacle. (spec/cluster/nodelist.mu:33) */
+export type Deferred = Rec & { readonly kind: 'Deferred'; readonly node: NodeId; readonly obstacle: Obstacle }
+
+export const ListingShape: RecordShape = {
+  kind: 'record',
+  name: 'Listing',
+  tag: false,
+  fields: [
+    { name: 'dynamic', shape: { kind: 'bool' } },
+    { name: 'version', shape: { kind: 'int' } },
+    { name: 'ids', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const SnapshotShape: RecordShape = {
+  kind: 'record',
+  name: 'Snapshot',
+  tag: false,
+  fields: [
+    { name: 'ring', shape: RingShape },
+    { name: 'listing', shape: ListingShape },
+    { name: 'delisted', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'entry', shape: { kind: 'option', of: NodeEntryShape } },
+  ],
+}
+
+export const RosterShape: RecordShape = {
+  kind: 'record',
+  name: 'Roster',
+  tag: false,
+  fields: [
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'names', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } } },
+    { name: 'gone', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const ObstacleShape: EnumShape = {
+  kind: 'enum',
+  name: 'Obstacle',
+  cases: [
+    { name: 'Mismatch', fields: [] },
+    { name: 'Unlisted', fields: [] },
+    { name: 'NameTaken', fields: [] },
+    { name: 'StillOnline', fields: [] },
+    { name: 'Unclean', fields: [] },
+    { name: 'NotDynamic', fields: [] },
+  ],
+}
+
+export const RelistedShape: RecordShape = {
+  kind: 'record',
+  name: 'Relisted',
+  tag: true,
+  fields: [{ name: 'listing', shape: ListingShape }, { name: 'succeeded', shape: { kind: 'bool' } }],
+}
+
+export const ShareNodelistShape: RecordShape = {
+  kind: 'record',
+  name: 'ShareNodelist',
+  tag: true,
+  fields: [{ name: 'snapshot', shape: SnapshotShape }],
+}
+
+export const NodelistSharedShape: RecordShape = {
+  kind: 'record',
+  name: 'NodelistShared',
+  tag: true,
+  fields: [{ name: 'snapshot', shape: SnapshotShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const RosterIsShape: RecordShape = {
+  kind: 'record',
+  name: 'RosterIs',
+  tag: true,
+  fields: [{ name: 'roster', shape: RosterShape }],
+}
+
+export const AmendShape: RecordShape = {
+  kind: 'record',
+  name: 'Amend',
+  tag: true,
+  fields: [
+    { name: 'added', shape: { kind: 'map', key: { kind: 'node' }, of: NodeEntryShape } },
+    { name: 'removed', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const PeersAreShape: RecordShape = {
+  kind: 'record',
+  name: 'PeersAre',
+  tag: true,
+  fields: [{ name: 'peers', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const DeferredShape: RecordShape = {
+  kind: 'record',
+  name: 'Deferred',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'obstacle', shape: ObstacleShape }],
+}
+
+const Ring$ = maker<Ring>('rep', 'seq')
+const Snapshot$ = maker<Snapshot>('ring', 'listing', 'delisted', 'entry')
+const ShareNodelist$ = maker<ShareNodelist>('kind', 'snapshot')
+const PeersAre$ = maker<PeersAre>('kind', 'peers')
+const Amend$ = maker<Amend>('kind', 'added', 'removed')
+const Deferred$ = maker<Deferred>('kind', 'node', 'obstacle')
+const Listing$ = maker<Listing>('dynamic', 'version', 'ids')
+
+export interface NodelistConfig {
+  readonly listing: Listing
+  readonly entry: NodeEntry | null
+}
+
+export interface NodelistState {
+  readonly listing: Listing
+  readonly delisted: SortedSet<NodeId>
+  readonly reached: SortedSet<NodeId>
+  readonly installed: Ring
+  readonly joined: SortedSet<NodeId>
+  readonly snapshots: SortedMap<NodeId, Snapshot>
+  /** Absent until this ring has its CIB. */
+  readonly roster: Roster | null
+  readonly obstacles: SortedMap<NodeId, Obstacle>
+  readonly armed: SortedSet<Named>
+}
+
+type NodelistGiven = Given<NodelistConfig>
+type NodelistReading = Reading<NodelistConfig, NodelistState>
+type NodelistWork = Work<NodelistConfig, NodelistState>
+
+/** The state before `start`. */
+function fresh({ config, self }: NodelistGiven): NodelistState {
+  return {
+    listing: config.listing,
+    delisted: emptySet<NodeId>(),
+    reached: config.listing.ids,
+    installed: Ring$({ rep: self, seq: 0 }),
+    joined: emptySet<NodeId>(),
+    snapshots: emptyMap<NodeId, Snapshot>(),
+    roster: null,
+    obstacles: emptyMap<NodeId, Obstacle>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: NodelistState): Open<NodelistState> {
+  return {
+    listing: state.listing,
+    delisted: state.delisted,
+    reached: state.reached,
+    installed: state.installed,
+    joined: state.joined,
+    snapshots: state.snapshots,
+    roster: state.roster,
+    obstacles: state.obstacles,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<NodelistWork> {
+  return match<string, Reaction<NodelistWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
+    .with('Relisted', () => (x, { body }) => onRelisted(x, body as Relisted))
+    .with('NodelistShared', () => (x, { body }) => onNodelistShared(x, body as NodelistShared))
+    .with('RosterIs', () => (x, { body }) => onRosterIs(x, body as RosterIs))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/nodelist.mu:54 */
+function onRegular(x: NodelistWork, { ring, members }: Regular): void {
+  const { state } = x
+  state.installed = x.wrote(11, ring)
+  state.joined = x.wrote(12, members)
+  state.snapshots = x.wrote(13, emptyMap<NodeId, Snapshot>())
+  state.roster = x.wrote(14, null)
+  reach(x)
+}
+
+/** spec/cluster/nodelist.mu:61 */
+function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
+  const { state } = x
+  if (!x.asked(15, same(ring, state.installed))) return x.refuse(15) // of an earlier ring
+  if (x.asked(16, state.listing.dynamic)) {
+    share(x)
+  }
+}
+
+/** spec/cluster/nodelist.mu:66 */
+function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): void {
+  const { state } = x
+  if (!x.asked(17, succeeded)) return x.refuse(17) // what was read before goes on
+  if (!x.asked(18, !same(now, state.listing))) return x.refuse(18) // it says the same
+  const before2 = state.listing
+  state.listing = x.wrote(19, now)
+  if (!x.asked(20, before2.dynamic || now.dynamic)) return x.refuse(20) // the mode is off
+  state.delisted = x.wrote(
+    21,
+    size(now.ids) === 0 ? emptySet<NodeId>() : without(union(state.delisted, before2.ids), now.ids),
+  )
+  reach(x)
+  share(x)
+}
+
+/** spec/cluster/nodelist.mu:91 */
+function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistShared): void {
+  const { state } = x
+  if (!x.asked(22, same(snapshot.ring, state.installed))) return x.refuse(22) // of an earlier ring
+  state.snapshots = x.wrote(23, put(state.snapshots, from2, snapshot))
+  decide(x)
+}
+
+/** spec/cluster/nodelist.mu:96 */
+function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
+  const { state } = x
+  if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // it is as it was
+  state.roster = x.wrote(25, now)
+  decide(x)
+}
+
+/** spec/cluster/nodelist.mu:77 */
+function share(x: NodelistWork): void {
+  const { config, state } = x
+  x.emit(ShareNodelist$({
+    kind: 'ShareNodelist',
+    snapshot: Snapshot$({
+      ring: state.installed,
+      listing: state.listing,
+      delisted: state.delisted,
+      entry: config.entry,
+    }),
+  }))
+}
+
+/**
+ * A delisted member is heard until it leaves: cutting it off would get it fenced.
+ * (spec/cluster/nodelist.mu:82)
+ */
+function reach(x: NodelistWork): void {
+  const { state } = x
+  const peers = union(state.listing.ids, intersect(state.reached, state.joined))
+  // they stay
+  if (!x.asked(0, state.listing.dynamic && size(state.listing.ids) !== 0 && !same(peers, state.reached))) return
+  state.reached = x.wrote(1, peers)
+  x.emit(PeersAre$({ kind: 'PeersAre', peers }))
+}
+
+/** spec/cluster/nodelist.mu:102 */
+function decide(x: NodelistWork): void {
+  const { state } = x
+  if (!x.asked(2, state.roster !== null)) return // a CIB changes with quorum only
+  const cib = state.roster
+  if (cib !== null) {
+    if (!x.asked(3, cib.quorate)) return // a CIB changes with quorum only
+    const off = without(
+      state.joined,
+      setOf<NodeId>(pairs(state.snapshots).filter(([n, s]) => s.listing.dynamic).map(([n, s]) => n)),
+    )
+    if (x.asked(4, size(off) === 0)) {
+      amend(x, cib)
+    } else if (x.asked(5, state.listing.dynamic)) {
+      defer(x, mapOf<NodeId, Obstacle>(off.items.map(n2 => [n2, 'NotDynamic'] as const)))
+    }
+  } else {}
+}
+
+/** spec/cluster/nodelist.mu:108 */
+function amend(x: NodelistWork, cib: Roster): void {
+  const { state } = x
+  const known = keysOf(cib.names)
+  const leaving = only(known, n => listedByNone(x, n) && state.snapshots.values.some(s => has(s.delisted, n)))
+  const removed = intersect(leaving, cib.gone)
+  const added = newcomers(x, dropKeys(cib.names, removed))
+  purge(x, without(known, removed))
+  const disputed = only(union(known, state.joined), n2 => !listedByAll(x, n2) && !listedByNone(x, n2))
+  const stale = only(known, n3 => listedByAll(x, n3) && state.snapshots.values.some(s2 => has(s2.delisted, n3)))
+  defer(
+    x,
+    merge(
+      merge(
+        mapOf<NodeId, Obstacle>(
+          without(without(state.joined, known), keysOf(added)).items.map(
+            n4 => [n4, listedByAll(x, n4) ? 'NameTaken' : 'Unlisted'] as const
+          ),
+        ),
+        mapOf<NodeId, Obstacle>(
+          without(leaving, removed).items.map(n5 => [n5, has(state.joined, n5) ? 'StillOnline' : 'Unclean'] as const),
+        ),
+      ),
+      mapOf<NodeId, Obstacle>(union(disputed, stale).items.map(n6 => [n6, 'Mismatch'] as const)),
+    ),
+  )
+  if (x.asked(6, size(added) !== 0 || size(removed) !== 0)) {
+    x.emit(Amend$({ kind: 'Amend', added, removed }))
+  }
+}
+
+/** A delisting is used up with the node that it was about. (spec/cluster/nodelist.mu:144) */
+function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
+  const { self, state } = x
+  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '145:29').delisted, kept)))
+  state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
+}
+
+/** spec/cluster/nodelist.mu:149 */
+function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
+  const { state } = x
+  for (const [node, obstacle] of pairs(now)) {
+    if (x.asked(9, get(state.obstacles, node) !== obstacle)) {
+      x.emit(Deferred$({ kind: 'Deferred', node, obstacle }))
+    }
+  }
+  state.obstacles = x.wrote(10, now)
+}
+
+/** Files of an older version have no say. (spec/cluster/nodelist.mu:125) */
+function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
+  return setOf<SortedSet<NodeId>>(
+    state.snapshots.values.filter(s => !state.snapshots.values.some(o => o.listing.version > s.listing.version)).map(
+      s => s.listing.ids
+    ),
+  )
+}
+
+/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:128) */
+function listedByAll(x: NodelistReading, node: NodeId): boolean {
+  return newest(x).items.every(ids => size(ids) === 0 || has(ids, node))
+}
+
+/** spec/cluster/nodelist.mu:129 */
+function listedByNone(x: NodelistReading, node: NodeId): boolean {
+  return newest(x).items.every(ids => size(ids) !== 0 && !has(ids, node))
+}
+
+/**
+ * Only who is on this ring has been seen: a join before a node was removed does not bring it back.
+ * (spec/cluster/nodelist.mu:132)
+ */
+function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): SortedMap<NodeId, NodeEntry> {
+  const { state } = x
+  let added: SortedMap<NodeId, NodeEntry> = emptyMap<NodeId, NodeEntry>()
+  for (const [n, snapshot] of pairs(dropKeys(state.snapshots, keysOf(names)))) {
+    const taken = union(toSet(valuesOf(names)), setOf<string>(added.values.map(e => e.name)))
+    const entry = snapshot.entry
+    matched: {
+      if (entry !== null) {
+        if (listedByAll(x, n) && !has(taken, entry.name)) {
+          added = put(added, n, entry)
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+  return added
+}
+
+const settings: Settings<NodelistConfig> = {
+  fields: [
+    { name: 'listing', shape: ListingShape, optional: true },
+    { name: 'entry', shape: { kind: 'option', of: NodeEntryShape }, optional: true },
+  ],
+  defaults: {
+    listing: () => Listing$({ dynamic: false, version: 0, ids: emptySet<NodeId>() }),
+    entry: () => null,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 84, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
+  /* 1 */ { kind: 'assign', file, line: 85, column: 5, text: 'reached := peers', field: 'reached' },
+  /* 2 */ { kind: 'when', file, line: 103, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 3 */ { kind: 'when', file, line: 103, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 4 */ { kind: 'if', file, line: 105, column: 8, text: 'off == {}' },
+  /* 5 */ { kind: 'if', file, line: 105, column: 41, text: 'listing.dynamic' },
+  /* 6 */ { kind: 'if', file, line: 121, column: 8, text: 'added != {} or removed != {}' },
+  /* 7 */ { kind: 'assign', file, line: 145, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 8 */ { kind: 'assign', file, line: 146, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 9 */ { kind: 'if', file, line: 151, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 10 */ { kind: 'assign', file, line: 153, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 11 */ { kind: 'assign', file, line: 55, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 12 */ { kind: 'assign', file, line: 56, column: 5, text: 'joined := members', field: 'joined' },
+  /* 13 */ { kind: 'assign', file, line: 57, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 14 */ { kind: 'assign', file, line: 58, column: 5, text: 'roster := None', field: 'roster' },
+  /* 15 */ { kind: 'when', file, line: 62, column: 10, text: 'ring == installed', reason: 'of an earlier ring' },
+  /* 16 */ { kind: 'if', file, line: 63, column: 8, text: 'listing.dynamic' },
+  /* 17 */ { kind: 'when', file, line: 67, column: 10, text: 'succeeded', reason: 'what was read before goes on' },
+  /* 18 */ { kind: 'when', file, line: 68, column: 10, text: 'now != listing', reason: 'it says the same' },
+  /* 19 */ { kind: 'assign', file, line: 70, column: 5, text: 'listing := now', field: 'listing' },
+  /* 20 */ { kind: 'when', file, line: 71, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the mode is off' },
+  /* 21 */ { kind: 'assign', file, line: 72, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
+  /* 22 */ { kind: 'when', file, line: 92, column: 10, text: 'snapshot.ring == installed', reason: 'of an earlier ring' },
+  /* 23 */ { kind: 'assign', file, line: 93, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 24 */ { kind: 'when', file, line: 97, column: 10, text: 'roster != Some(now)', reason: 'it is as it was' },
+  /* 25 */ { kind: 'assign', file, line: 98, column: 5, text: 'roster := Some(now)', field: 'roster' },
+]
+
+const rules: Rules<NodelistConfig, NodelistState> = {
+  state: [
+    { name: 'listing', shape: ListingShape, durable: false },
+    { name: 'delisted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'reached', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'installed', shape: RingShape, durable: false },
+    { name: 'joined', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'snapshots', shape: { kind: 'map', key: { kind: 'node' }, of: SnapshotShape }, durable: false },
+    { name: 'roster', shape: { kind: 'option', of: RosterShape }, durable: false },
+    { name: 'obstacles', shape: { kind: 'map', key: { kind: 'node' }, of: ObstacleShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<NodelistState, Open<NodelistState>>(before, write),
+}
+
+/** spec/cluster/nodelist.mu:35 */
+export const Nodelist: Machine<NodelistConfig, NodelistState, {
+  hears: Regular | SyncDone | Relisted | NodelistShared | RosterIs,
+  emits: ShareNodelist | PeersAre | Amend | Deferred,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Nodelist',
+  module: 'cluster/nodelist',
+  hash: '7123eb4480bc86add265144be009e73db66af8be0130f1df6f423553daace342',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [RegularShape, SyncDoneShape, RelistedShape, NodelistSharedShape, RosterIsShape],
+  sends: [],
+  emits: [ShareNodelistShape, PeersAreShape, AmendShape, DeferredShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

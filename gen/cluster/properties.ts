@@ -1,0 +1,999 @@
+// Written by `npm run gen` from spec/cluster/properties.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  intersect,
+  keepKeys,
+  keysOf,
+  mapValues,
+  merge,
+  only,
+  pairs,
+  put,
+  size,
+  subset,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Departing, DepartingShape, type Serving, ServingShape } from '../cluster/controller.ts'
+import {
+  type AwaitReset,
+  AwaitResetShape,
+  type FencingOver,
+  FencingOverShape,
+  type ResetOver,
+  ResetOverShape,
+  type Shoot,
+  ShootShape,
+  selfReset,
+} from '../cluster/fencer.ts'
+import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { type Ring, RingShape } from '../totem/types.ts'
+
+/**
+ * What a cluster guarantees, in terms of what happens on its machines rather than what its nodes believe. Models, the simulation and
+ * `muster conform` check this text. Whoever plays the machines emits the signals.
+ *
+ * Assumptions:
+ *
+ * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
+ * - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
+ * operator confirms the fencing of a node only if it is off.
+ * - While a node reboots a target through several devices, at most one other node is in the middle of doing so, once.
+ * - Watchdogs work as `cluster/watchdog` assumes.
+ * - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
+ * involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
+ * their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
+ * daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
+ * - A ticket process may lose its state folder, but is not given an old copy of it. A site whose member floats has fencing.
+ * - An acknowledged change survives while one disk that stored it does.
+ */
+
+const file = 'spec/cluster/properties.mu'
+const { round, valueAt } = partialOps(file)
+
+/**
+ * A promoted instance has both roles of its resource. With two sites, resources have one name only if they depend on one ticket.
+ * (spec/cluster/properties.mu:26)
+ */
+export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
+
+/**
+ * At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`.
+ * (spec/cluster/properties.mu:30)
+ */
+export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
+
+/** spec/cluster/properties.mu:31 */
+export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
+
+/**
+ * The machine loses its power or is isolated; it boots. A daemon that dies is neither.
+ * (spec/cluster/properties.mu:33)
+ */
+export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
+
+/** spec/cluster/properties.mu:34 */
+export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
+
+/**
+ * From the nodes of one cluster: a change is stored; the operator is told that it is done; a new ring replaces the stored
+ * configuration, whose text is `preserved` if it stays on disk and any conflict is reported; a quorate ring acts on a configuration.
+ * (spec/cluster/properties.mu:63)
+ */
+export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
+
+/** spec/cluster/properties.mu:64 */
+export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
+
+/** spec/cluster/properties.mu:65 */
+export type Superseded = Rec & {
+  readonly kind: 'Superseded'
+  readonly old: Revision
+  readonly new: Revision
+  readonly preserved: boolean
+}
+
+/** spec/cluster/properties.mu:66 */
+export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
+
+/**
+ * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
+ * (spec/cluster/properties.mu:68)
+ */
+export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
+
+/**
+ * Faults have ended long enough ago, there is quorum, and some member can fence each lost node. `runnable`: how many instances the CIB
+ * and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
+ * (spec/cluster/properties.mu:170)
+ */
+export type Quiescent = Rec & {
+  readonly kind: 'Quiescent'
+  readonly runnable: SortedMap<Role, number>
+  readonly idle: boolean
+}
+
+/**
+ * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
+ * (spec/cluster/properties.mu:178)
+ */
+export type ScoreRequested = Rec & {
+  readonly kind: 'ScoreRequested'
+  readonly resource: string
+  readonly machine: NodeId
+}
+
+/** spec/cluster/properties.mu:179 */
+export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
+
+export const RoleShape: RecordShape = {
+  kind: 'record',
+  name: 'Role',
+  tag: false,
+  fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'promoted', shape: { kind: 'bool' } }],
+}
+
+export const ActivatedShape: RecordShape = {
+  kind: 'record',
+  name: 'Activated',
+  tag: true,
+  fields: [{ name: 'role', shape: RoleShape }, { name: 'most', shape: { kind: 'int' } }],
+}
+
+export const DeactivatedShape: RecordShape = {
+  kind: 'record',
+  name: 'Deactivated',
+  tag: true,
+  fields: [{ name: 'role', shape: RoleShape }],
+}
+
+export const PoweredOffShape: RecordShape = {
+  kind: 'record',
+  name: 'PoweredOff',
+  tag: true,
+  fields: [{ name: 'machine', shape: { kind: 'node' } }],
+}
+
+export const PoweredOnShape: RecordShape = {
+  kind: 'record',
+  name: 'PoweredOn',
+  tag: true,
+  fields: [{ name: 'machine', shape: { kind: 'node' } }],
+}
+
+export const RevisedShape: RecordShape = {
+  kind: 'record',
+  name: 'Revised',
+  tag: true,
+  fields: [{ name: 'revision', shape: RevisionShape }, { name: 'parent', shape: RevisionShape }],
+}
+
+export const AcknowledgedShape: RecordShape = {
+  kind: 'record',
+  name: 'Acknowledged',
+  tag: true,
+  fields: [{ name: 'revision', shape: RevisionShape }],
+}
+
+export const SupersededShape: RecordShape = {
+  kind: 'record',
+  name: 'Superseded',
+  tag: true,
+  fields: [
+    { name: 'old', shape: RevisionShape },
+    { name: 'new', shape: RevisionShape },
+    { name: 'preserved', shape: { kind: 'bool' } },
+  ],
+}
+
+export const InForceShape: RecordShape = {
+  kind: 'record',
+  name: 'InForce',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'revision', shape: RevisionShape }],
+}
+
+export const QuorumsIntersectShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumsIntersect',
+  tag: true,
+  fields: [{ name: 'always', shape: { kind: 'bool' } }],
+}
+
+export const QuiescentShape: RecordShape = {
+  kind: 'record',
+  name: 'Quiescent',
+  tag: true,
+  fields: [
+    { name: 'runnable', shape: { kind: 'map', key: RoleShape, of: { kind: 'int' } } },
+    { name: 'idle', shape: { kind: 'bool' } },
+  ],
+}
+
+export const ScoreRequestedShape: RecordShape = {
+  kind: 'record',
+  name: 'ScoreRequested',
+  tag: true,
+  fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'machine', shape: { kind: 'node' } }],
+}
+
+export const PromotedByScoreShape: RecordShape = {
+  kind: 'record',
+  name: 'PromotedByScore',
+  tag: true,
+  fields: [{ name: 'resource', shape: { kind: 'text' } }],
+}
+
+/** spec/cluster/properties.mu:36 */
+export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
+  return get(active, role) ?? emptySet<NodeId>()
+}
+
+/** spec/cluster/properties.mu:37 */
+export function activated(
+  active: SortedMap<Role, SortedSet<NodeId>>,
+  role: Role,
+  machine: NodeId,
+): SortedMap<Role, SortedSet<NodeId>> {
+  return merge(
+    active,
+    mapOf<Role, SortedSet<NodeId>>([[role, union(placesOf(active, role), setOf<NodeId>([machine]))]]),
+  )
+}
+
+/** spec/cluster/properties.mu:39 */
+export function deactivated(
+  active: SortedMap<Role, SortedSet<NodeId>>,
+  roles: SortedSet<Role>,
+  machine: NodeId,
+): SortedMap<Role, SortedSet<NodeId>> {
+  return merge(
+    dropKeys(active, roles),
+    mapOf<Role, SortedSet<NodeId>>(
+      pairs(keepKeys(active, roles)).filter(([r, nodes]) => !same(nodes, setOf<NodeId>([machine]))).map(
+        ([r, nodes]) => [r, without(nodes, setOf<NodeId>([machine]))] as const
+      ),
+    ),
+  )
+}
+
+/** spec/cluster/properties.mu:42 */
+export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
+  return size(placesOf(active, role)) <= most
+}
+
+/** spec/cluster/properties.mu:172 */
+export function recovered(
+  active: SortedMap<Role, SortedSet<NodeId>>,
+  runnable: SortedMap<Role, number>,
+  idle: boolean,
+): boolean {
+  return idle && pairs(runnable).every(([role, count]) => size(placesOf(active, role)) === count)
+}
+
+export interface ActiveOnceConfig {}
+
+export interface ActiveOnceState {
+  readonly active: SortedMap<Role, SortedSet<NodeId>>
+  readonly armed: SortedSet<Named>
+}
+
+type ActiveOnceGiven = Given<ActiveOnceConfig>
+type ActiveOnceReading = Reading<ActiveOnceConfig, ActiveOnceState>
+type ActiveOnceWork = Work<ActiveOnceConfig, ActiveOnceState>
+
+/** The state before `start`. */
+function freshOfActiveOnce(): ActiveOnceState {
+  return {
+    active: emptyMap<Role, SortedSet<NodeId>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfActiveOnce(state: ActiveOnceState): Open<ActiveOnceState> {
+  return {
+    active: state.active,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
+  return match<string, Reaction<ActiveOnceWork>>(name)
+    .with('start', () => () => {})
+    .with('Activated', () => (x, { body, at }) => onActivated(x, body as Activated, at))
+    .with('Deactivated', () => (x, { body, at }) => onDeactivated(x, body as Deactivated, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOff(x, body as PoweredOff, at))
+    .with('Quiescent', () => (x, { body, at }) => onQuiescent(x, body as Quiescent, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/properties.mu:48 */
+function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
+  const { state } = x
+  state.active = x.wrote(0, activated(state.active, role, node))
+  x.assert(1, 'once', withinLimit(state.active, role, most))
+}
+
+/** spec/cluster/properties.mu:52 */
+function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
+  const { state } = x
+  state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
+}
+
+/** spec/cluster/properties.mu:55 */
+function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
+  const { state } = x
+  state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
+}
+
+/** spec/cluster/properties.mu:56 */
+function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
+  const { state } = x
+  x.assert(4, 'recovers', recovered(state.active, runnable, idle))
+}
+
+const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfActiveOnce: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 49, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 50, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 53, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 55, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 56, column: 59, text: 'recovered(active, runnable, idle)' },
+]
+
+const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
+  state: [
+    {
+      name: 'active',
+      shape: { kind: 'map', key: RoleShape, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfActiveOnce,
+  react: reactOfActiveOnce,
+  draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
+}
+
+/** spec/cluster/properties.mu:44 */
+export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
+  kind: 'monitor',
+  name: 'ActiveOnce',
+  module: 'cluster/properties',
+  hash: '91b91903ef03c3aa2b88e2c7f7280f8a48c4c6123a434389b370551827342f5e',
+  config: settingsOfActiveOnce.fields,
+  phases: [],
+  state: rulesOfActiveOnce.state,
+  timers: [],
+  receives: [],
+  hears: [ActivatedShape, DeactivatedShape, PoweredOffShape, QuiescentShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfActiveOnce,
+  rules: rulesOfActiveOnce,
+  configure: (self, given) => configure(settingsOfActiveOnce, self, given),
+  initial: (context, kept) => firstState(rulesOfActiveOnce, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfActiveOnce, context, state, input, watch),
+  quick: quickStep(rulesOfActiveOnce, copyOfActiveOnce),
+}
+
+export interface ChangesKeptConfig {}
+
+export interface ChangesKeptState {
+  readonly parents: SortedMap<Revision, Revision>
+  readonly acknowledged: SortedSet<Revision>
+  readonly intersecting: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type ChangesKeptGiven = Given<ChangesKeptConfig>
+type ChangesKeptReading = Reading<ChangesKeptConfig, ChangesKeptState>
+type ChangesKeptWork = Work<ChangesKeptConfig, ChangesKeptState>
+
+/** The state before `start`. */
+function freshOfChangesKept(): ChangesKeptState {
+  return {
+    parents: emptyMap<Revision, Revision>(),
+    acknowledged: emptySet<Revision>(),
+    intersecting: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfChangesKept(state: ChangesKeptState): Open<ChangesKeptState> {
+  return {
+    parents: state.parents,
+    acknowledged: state.acknowledged,
+    intersecting: state.intersecting,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
+  return match<string, Reaction<ChangesKeptWork>>(name)
+    .with('start', () => () => {})
+    .with('QuorumsIntersect', () => (x, { body, at }) => onQuorumsIntersect(x, body as QuorumsIntersect, at))
+    .with('Revised', () => (x, { body, at }) => onRevised(x, body as Revised, at))
+    .with('Acknowledged', () => (x, { body, at }) => onAcknowledged(x, body as Acknowledged, at))
+    .with('Superseded', () => (x, { body, at }) => onSuperseded(x, body as Superseded, at))
+    .with('InForce', () => (x, { body, at }) => onInForce(x, body as InForce, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/properties.mu:92 */
+function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
+  const { state } = x
+  state.intersecting = x.wrote(0, now)
+}
+
+/** spec/cluster/properties.mu:93 */
+function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
+  const { state } = x
+  state.parents = x.wrote(1, put(state.parents, revision, parent))
+}
+
+/** spec/cluster/properties.mu:94 */
+function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
+  const { state } = x
+  state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
+}
+
+/** spec/cluster/properties.mu:95 */
+function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
+  const { state } = x
+  // nothing that was acknowledged is lost
+  if (!x.asked(3, lacks(x, new2, intersect(state.acknowledged, changesIn(x, old))))) return x.refuse(3)
+  x.assert(4, 'neverReverted', !subset(changesIn(x, new2), changesIn(x, old)))
+  x.assert(5, 'loserKept', preserved)
+}
+
+/** spec/cluster/properties.mu:100 */
+function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
+  const { state } = x
+  x.assert(
+    6,
+    'neverMissed',
+    !state.intersecting || !lacks(x, revision, only(state.acknowledged, c => c.ring.seq < ring.seq)),
+  )
+}
+
+/** spec/cluster/properties.mu:77 */
+function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
+  let all: SortedSet<Revision> = setOf<Revision>([revision])
+  let at2: Revision = revision
+  for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
+    round(turn, 1000000, '80:5')
+    at2 = valueAt(state.parents, at2, '81:13')
+    all = union(all, setOf<Revision>([at2]))
+  }
+  return only(all, r => r.epoch > 0)
+}
+
+/**
+ * Traces may lack the nodes that made a change, and then its ancestors are unknown.
+ * (spec/cluster/properties.mu:87)
+ */
+function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
+  const { state } = x
+  const known = changesIn(x, revision)
+  return without(changes, known).items.some(
+    c => !without(known, keysOf(state.parents)).items.some(r => r.epoch > c.epoch)
+  )
+}
+
+const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfChangesKept: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 92, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 93, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 94, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 96, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 97, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 98, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 101, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+]
+
+const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
+  state: [
+    { name: 'parents', shape: { kind: 'map', key: RevisionShape, of: RevisionShape }, durable: false },
+    { name: 'acknowledged', shape: { kind: 'set', of: RevisionShape }, durable: false },
+    { name: 'intersecting', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfChangesKept,
+  react: reactOfChangesKept,
+  draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
+}
+
+/** spec/cluster/properties.mu:70 */
+export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
+  kind: 'monitor',
+  name: 'ChangesKept',
+  module: 'cluster/properties',
+  hash: 'bc40de647045b613f4457561e4e876815629f924b6588556595063fb13289a6c',
+  config: settingsOfChangesKept.fields,
+  phases: [],
+  state: rulesOfChangesKept.state,
+  timers: [],
+  receives: [],
+  hears: [QuorumsIntersectShape, RevisedShape, AcknowledgedShape, SupersededShape, InForceShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfChangesKept,
+  rules: rulesOfChangesKept,
+  configure: (self, given) => configure(settingsOfChangesKept, self, given),
+  initial: (context, kept) => firstState(rulesOfChangesKept, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfChangesKept, context, state, input, watch),
+  quick: quickStep(rulesOfChangesKept, copyOfChangesKept),
+}
+
+export interface FencedIsOffConfig {}
+
+export interface FencedIsOffState {
+  readonly off: SortedSet<NodeId>
+  /** By fencer, the targets that it has called a device for, and those of them that have not been off since. */
+  readonly targets: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly survivors: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly armed: SortedSet<Named>
+}
+
+type FencedIsOffGiven = Given<FencedIsOffConfig>
+type FencedIsOffReading = Reading<FencedIsOffConfig, FencedIsOffState>
+type FencedIsOffWork = Work<FencedIsOffConfig, FencedIsOffState>
+
+/** The state before `start`. */
+function freshOfFencedIsOff(): FencedIsOffState {
+  return {
+    off: emptySet<NodeId>(),
+    targets: emptyMap<NodeId, SortedSet<NodeId>>(),
+    survivors: emptyMap<NodeId, SortedSet<NodeId>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFencedIsOff(state: FencedIsOffState): Open<FencedIsOffState> {
+  return {
+    off: state.off,
+    targets: state.targets,
+    survivors: state.survivors,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
+  return match<string, Reaction<FencedIsOffWork>>(name)
+    .with('start', () => () => {})
+    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOffOfFencedIsOff(x, body as PoweredOff, at))
+    .with('PoweredOn', () => (x, { body, at }) => onPoweredOn(x, body as PoweredOn, at))
+    .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/properties.mu:114 */
+function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
+  const { state } = x
+  // a further call of the same fencing
+  if (!x.asked(0, !has(get(state.targets, node) ?? emptySet<NodeId>(), target))) return x.refuse(0)
+  state.targets = x.wrote(
+    1,
+    put(state.targets, node, union(get(state.targets, node) ?? emptySet<NodeId>(), setOf<NodeId>([target]))),
+  )
+  state.survivors = x.wrote(
+    2,
+    put(
+      state.survivors,
+      node,
+      without(union(get(state.survivors, node) ?? emptySet<NodeId>(), setOf<NodeId>([target])), state.off),
+    ),
+  )
+}
+
+/** spec/cluster/properties.mu:119 */
+function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
+  const { state } = x
+  state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
+  state.survivors = x.wrote(4, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
+}
+
+/** spec/cluster/properties.mu:123 */
+function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
+  const { state } = x
+  state.off = x.wrote(5, without(state.off, setOf<NodeId>([machine])))
+}
+
+/** spec/cluster/properties.mu:124 */
+function onFencingOver(
+  x: FencedIsOffWork,
+  { node: target, action, done: done2, succeeded }: FencingOver,
+  node: NodeId,
+): void {
+  const { state } = x
+  const hit = without(get(state.targets, node) ?? emptySet<NodeId>(), get(state.survivors, node) ?? emptySet<NodeId>())
+  x.assert(6, 'reallyOff', !done2 || action === 'on' || has(union(hit, state.off), target) || has(succeeded, selfReset))
+  state.targets = x.wrote(
+    7,
+    put(state.targets, node, without(get(state.targets, node) ?? emptySet<NodeId>(), setOf<NodeId>([target]))),
+  )
+}
+
+/** spec/cluster/properties.mu:129 */
+function onCrash(x: FencedIsOffWork, node: NodeId): void {
+  const { state } = x
+  state.targets = x.wrote(8, dropKeys(state.targets, setOf<NodeId>([node])))
+  state.survivors = x.wrote(9, dropKeys(state.survivors, setOf<NodeId>([node])))
+}
+
+const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfFencedIsOff: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 115, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 116, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 117, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 120, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 121, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 5 */ { kind: 'assign', file, line: 123, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 6 */ { kind: 'assert', file, line: 126, column: 23, text: 'not done or action == "on" or target in hit + off or selfReset in succeeded' },
+  /* 7 */ { kind: 'assign', file, line: 127, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 130, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 9 */ { kind: 'assign', file, line: 131, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+]
+
+const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
+  state: [
+    { name: 'off', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'targets',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    {
+      name: 'survivors',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfFencedIsOff,
+  react: reactOfFencedIsOff,
+  draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
+}
+
+/** spec/cluster/properties.mu:107 */
+export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
+  kind: 'monitor',
+  name: 'FencedIsOff',
+  module: 'cluster/properties',
+  hash: '3624478764f103444178a54fb8ad24707a69dfd3fb0ec8725a32e274bc75b981',
+  config: settingsOfFencedIsOff.fields,
+  phases: [],
+  state: rulesOfFencedIsOff.state,
+  timers: [],
+  receives: [],
+  hears: [
+    ShootShape,
+    PoweredOffShape,
+    PoweredOnShape,
+    FencingOverShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
+  sends: [],
+  emits: [],
+  sites: sitesOfFencedIsOff,
+  rules: rulesOfFencedIsOff,
+  configure: (self, given) => configure(settingsOfFencedIsOff, self, given),
+  initial: (context, kept) => firstState(rulesOfFencedIsOff, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFencedIsOff, context, state, input, watch),
+  quick: quickStep(rulesOfFencedIsOff, copyOfFencedIsOff),
+}
+
+export interface ResetInTimeConfig {}
+
+export interface ResetInTimeState {
+  /** Machines that may run something. */
+  readonly served: SortedSet<NodeId>
+  /** By fencer, those of them that it waits for, and that have not been off since. */
+  readonly unreset: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly departed: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type ResetInTimeGiven = Given<ResetInTimeConfig>
+type ResetInTimeReading = Reading<ResetInTimeConfig, ResetInTimeState>
+type ResetInTimeWork = Work<ResetInTimeConfig, ResetInTimeState>
+
+/** The state before `start`. */
+function freshOfResetInTime(): ResetInTimeState {
+  return {
+    served: emptySet<NodeId>(),
+    unreset: emptyMap<NodeId, SortedSet<NodeId>>(),
+    departed: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfResetInTime(state: ResetInTimeState): Open<ResetInTimeState> {
+  return {
+    served: state.served,
+    unreset: state.unreset,
+    departed: state.departed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
+  return match<string, Reaction<ResetInTimeWork>>(name)
+    .with('start', () => () => {})
+    .with('Serving', () => (x, { body, at }) => onServing(x, body as Serving, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOffOfResetInTime(x, body as PoweredOff, at))
+    .with('Departing', () => (x, { body, at }) => onDeparting(x, body as Departing, at))
+    .with('crash', () => (x, { at }) => onCrashOfResetInTime(x, at))
+    .with('AwaitReset', () => (x, { body, at }) => onAwaitReset(x, body as AwaitReset, at))
+    .with('ResetOver', () => (x, { body, at }) => onResetOver(x, body as ResetOver, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/properties.mu:144 */
+function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
+  const { state } = x
+  if (x.asked(2, quorate && !has(state.departed, node))) {
+    state.served = x.wrote(3, union(state.served, setOf<NodeId>([node])))
+  }
+}
+
+/** spec/cluster/properties.mu:147 */
+function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
+  clear(x, machine)
+}
+
+/** spec/cluster/properties.mu:148 */
+function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
+  state.departed = x.wrote(5, union(state.departed, setOf<NodeId>([node])))
+  clear(x, node)
+}
+
+/** spec/cluster/properties.mu:153 */
+function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
+  const { state } = x
+  state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/properties.mu:158 */
+function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
+  const { state } = x
+  state.unreset = x.wrote(
+    7,
+    put(
+      state.unreset,
+      node,
+      union(get(state.unreset, node) ?? emptySet<NodeId>(), intersect(state.served, setOf<NodeId>([target]))),
+    ),
+  )
+}
+
+/** spec/cluster/properties.mu:161 */
+function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
+  const { state } = x
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '162:48'), target))
+}
+
+/** spec/cluster/properties.mu:154 */
+function clear(x: ResetInTimeWork, machine: NodeId): void {
+  const { state } = x
+  state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
+  state.unreset = x.wrote(1, mapValues(state.unreset, all => without(all, setOf<NodeId>([machine]))))
+}
+
+const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfResetInTime: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 155, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 156, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 145, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 145, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 149, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 150, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 153, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 159, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 162, column: 22, text: 'not done or target not in unreset[node]' },
+]
+
+const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
+  state: [
+    { name: 'served', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'unreset',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    { name: 'departed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfResetInTime,
+  react: reactOfResetInTime,
+  draft: (before, write) => produce<ResetInTimeState, Open<ResetInTimeState>>(before, write),
+}
+
+/**
+ * A watchdog may act before anyone waits for it, and a node that has shut down with nothing running needs no reset.
+ * (spec/cluster/properties.mu:136)
+ */
+export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
+  kind: 'monitor',
+  name: 'ResetInTime',
+  module: 'cluster/properties',
+  hash: '7ba1c4d9b970cce4012b1e7c210c399451a9674984c553f14d5963aeea1c554c',
+  config: settingsOfResetInTime.fields,
+  phases: [],
+  state: rulesOfResetInTime.state,
+  timers: [],
+  receives: [],
+  hears: [
+    ServingShape,
+    PoweredOffShape,
+    DepartingShape,
+    AwaitResetShape,
+    ResetOverShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
+  sends: [],
+  emits: [],
+  sites: sitesOfResetInTime,
+  rules: rulesOfResetInTime,
+  configure: (self, given) => configure(settingsOfResetInTime, self, given),
+  initial: (context, kept) => firstState(rulesOfResetInTime, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfResetInTime, context, state, input, watch),
+  quick: quickStep(rulesOfResetInTime, copyOfResetInTime),
+}
+
+export interface FreshScoresConfig {}
+
+export interface FreshScoresState {
+  readonly scored: SortedMap<NodeId, SortedSet<string>>
+  readonly armed: SortedSet<Named>
+}
+
+type FreshScoresGiven = Given<FreshScoresConfig>
+type FreshScoresReading = Reading<FreshScoresConfig, FreshScoresState>
+type FreshScoresWork = Work<FreshScoresConfig, FreshScoresState>
+
+/** The state before `start`. */
+function freshOfFreshScores(): FreshScoresState {
+  return {
+    scored: emptyMap<NodeId, SortedSet<string>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFreshScores(state: FreshScoresState): Open<FreshScoresState> {
+  return {
+    scored: state.scored,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
+  return match<string, Reaction<FreshScoresWork>>(name)
+    .with('start', () => () => {})
+    .with('ScoreRequested', () => (x, { body, at }) => onScoreRequested(x, body as ScoreRequested, at))
+    .with('crash', () => (x, { at }) => onCrashOfFreshScores(x, at))
+    .with('PromotedByScore', () => (x, { body, at }) => onPromotedByScore(x, body as PromotedByScore, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/properties.mu:185 */
+function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
+  const { state } = x
+  state.scored = x.wrote(
+    0,
+    put(state.scored, machine, union(get(state.scored, machine) ?? emptySet<string>(), setOf<string>([resource]))),
+  )
+}
+
+/** spec/cluster/properties.mu:188 */
+function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
+  const { state } = x
+  state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/properties.mu:189 */
+function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
+  const { state } = x
+  x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
+}
+
+const settingsOfFreshScores: Settings<FreshScoresConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfFreshScores: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 186, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 188, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 189, column: 61, text: 'resource in get(scored, node) ?? {}' },
+]
+
+const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
+  state: [
+    {
+      name: 'scored',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'text' } } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfFreshScores,
+  react: reactOfFreshScores,
+  draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
+}
+
+/** spec/cluster/properties.mu:181 */
+export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
+  kind: 'monitor',
+  name: 'FreshScores',
+  module: 'cluster/properties',
+  hash: '5e540c319a5c87bef453ad4a6db9bf48d9243bb174f1fda7a75acf530f70c6e9',
+  config: settingsOfFreshScores.fields,
+  phases: [],
+  state: rulesOfFreshScores.state,
+  timers: [],
+  receives: [],
+  hears: [ScoreRequestedShape, PromotedByScoreShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  sends: [],
+  emits: [],
+  sites: sitesOfFreshScores,
+  rules: rulesOfFreshScores,
+  configure: (self, given) => configure(settingsOfFreshScores, self, given),
+  initial: (context, kept) => firstState(rulesOfFreshScores, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFreshScores, context, state, input, watch),
+  quick: quickStep(rulesOfFreshScores, copyOfFreshScores),
+}

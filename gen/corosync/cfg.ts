@@ -1,0 +1,732 @@
+// Written by `npm run gen` from spec/corosync/cfg.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { alter, append, drop, emptySet, first, has, size, union, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Deliver,
+  DeliverShape,
+  type Multicast,
+  MulticastShape,
+  type Payload,
+  type Regular,
+  RegularShape,
+} from '../totem/types.ts'
+
+/**
+ * corosync's cfg service: an operator reloads all members, kills one, or shuts this one down if its clients agree.
+ *
+ * Clients have numbers that the host never uses twice. Files, keys and the process are the host's.
+ */
+
+const file = 'spec/corosync/cfg.mu'
+const { delay } = partialOps(file)
+
+/**
+ * corosync_cfg_try_shutdown(3): trackers can veto; they are asked and cannot; they are not asked.
+ * (spec/corosync/cfg.mu:8)
+ */
+export type ShutdownMode = 'Vetoable' | 'Regardless' | 'Immediate'
+
+/** spec/corosync/cfg.mu:10 */
+export type CfgCall = 'KillCall' | 'ReloadCall' | 'ShutdownCall' | 'ReplyCall'
+
+/** spec/corosync/cfg.mu:11 */
+export type CfgResult =
+  | 'CfgOk'
+  | 'NoSuchMember'
+  | 'TooManyReloads'
+  | 'ReloadRejected'
+  | 'Vetoed'
+  | 'AlreadyProposed'
+  | 'NothingProposed'
+
+/** From a client. Each is answered once, unless the client disconnects first. (spec/corosync/cfg.mu:14) */
+export type AskKill = Rec & {
+  readonly kind: 'AskKill'
+  readonly client: number
+  readonly node: NodeId
+  readonly reason: string
+}
+
+/** spec/corosync/cfg.mu:15 */
+export type AskReload = Rec & { readonly kind: 'AskReload'; readonly client: number }
+
+/** spec/corosync/cfg.mu:16 */
+export type AskShutdown = Rec & {
+  readonly kind: 'AskShutdown'
+  readonly client: number
+  readonly mode: ShutdownMode
+  readonly timeout: number
+}
+
+/** spec/corosync/cfg.mu:17 */
+export type ReplyToShutdown = Rec & {
+  readonly kind: 'ReplyToShutdown'
+  readonly client: number
+  readonly agrees: boolean
+}
+
+/** spec/corosync/cfg.mu:18 */
+export type CfgAnswered = Rec & {
+  readonly kind: 'CfgAnswered'
+  readonly client: number
+  readonly call: CfgCall
+  readonly result: CfgResult
+}
+
+/**
+ * From a client: it is to be asked before a shutdown, or no longer; it has disconnected.
+ * (spec/corosync/cfg.mu:21)
+ */
+export type TrackShutdowns = Rec & { readonly kind: 'TrackShutdowns'; readonly client: number }
+
+/** spec/corosync/cfg.mu:22 */
+export type UntrackShutdowns = Rec & { readonly kind: 'UntrackShutdowns'; readonly client: number }
+
+/** spec/corosync/cfg.mu:23 */
+export type CfgClientGone = Rec & { readonly kind: 'CfgClientGone'; readonly client: number }
+
+/** To a tracker. (spec/corosync/cfg.mu:25) */
+export type ShutdownProposed = Rec & {
+  readonly kind: 'ShutdownProposed'
+  readonly client: number
+  readonly mode: ShutdownMode
+}
+
+/**
+ * To the host: read the configuration again. And back, if a client of this node waits for it.
+ * (spec/corosync/cfg.mu:28)
+ */
+export type ReloadOrdered = Rec & {
+  readonly kind: 'ReloadOrdered'
+  readonly from: NodeId
+  readonly client: number | null
+}
+
+/** spec/corosync/cfg.mu:29 */
+export type ReloadEnded = Rec & { readonly kind: 'ReloadEnded'; readonly client: number; readonly succeeded: boolean }
+
+/** To the host: encrypt with the key that was read. (spec/corosync/cfg.mu:31) */
+export type KeyChangeOrdered = Rec & { readonly kind: 'KeyChangeOrdered' }
+
+/**
+ * To the host: exit at once, without leaving the ring, so that the others treat this node as lost.
+ * (spec/corosync/cfg.mu:33)
+ */
+export type KillOrdered = Rec & { readonly kind: 'KillOrdered'; readonly from: NodeId; readonly reason: string }
+
+/** To the host: stop as on SIGTERM. (spec/corosync/cfg.mu:35) */
+export type ShutdownOrdered = Rec & { readonly kind: 'ShutdownOrdered' }
+
+/** To the operator. (spec/corosync/cfg.mu:37) */
+export type ShutdownAnnounced = Rec & { readonly kind: 'ShutdownAnnounced'; readonly node: NodeId }
+
+/** spec/corosync/cfg.mu:38 */
+export type ShutdownVetoed = Rec & {
+  readonly kind: 'ShutdownVetoed'
+  readonly refused: number
+  readonly silent: number
+}
+
+/** A shutdown that waits for the replies of the `silent` trackers. (spec/corosync/cfg.mu:41) */
+export type ShutdownProposal = Rec & {
+  readonly client: number
+  readonly mode: ShutdownMode
+  readonly silent: SortedSet<number>
+  readonly refused: SortedSet<number>
+}
+
+export const ShutdownModeShape: EnumShape = {
+  kind: 'enum',
+  name: 'ShutdownMode',
+  cases: [{ name: 'Vetoable', fields: [] }, { name: 'Regardless', fields: [] }, { name: 'Immediate', fields: [] }],
+}
+
+export const CfgCallShape: EnumShape = {
+  kind: 'enum',
+  name: 'CfgCall',
+  cases: [
+    { name: 'KillCall', fields: [] },
+    { name: 'ReloadCall', fields: [] },
+    { name: 'ShutdownCall', fields: [] },
+    { name: 'ReplyCall', fields: [] },
+  ],
+}
+
+export const CfgResultShape: EnumShape = {
+  kind: 'enum',
+  name: 'CfgResult',
+  cases: [
+    { name: 'CfgOk', fields: [] },
+    { name: 'NoSuchMember', fields: [] },
+    { name: 'TooManyReloads', fields: [] },
+    { name: 'ReloadRejected', fields: [] },
+    { name: 'Vetoed', fields: [] },
+    { name: 'AlreadyProposed', fields: [] },
+    { name: 'NothingProposed', fields: [] },
+  ],
+}
+
+export const AskKillShape: RecordShape = {
+  kind: 'record',
+  name: 'AskKill',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'reason', shape: { kind: 'text' } },
+  ],
+}
+
+export const AskReloadShape: RecordShape = {
+  kind: 'record',
+  name: 'AskReload',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }],
+}
+
+export const AskShutdownShape: RecordShape = {
+  kind: 'record',
+  name: 'AskShutdown',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'mode', shape: ShutdownModeShape },
+    { name: 'timeout', shape: { kind: 'duration' } },
+  ],
+}
+
+export const ReplyToShutdownShape: RecordShape = {
+  kind: 'record',
+  name: 'ReplyToShutdown',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'agrees', shape: { kind: 'bool' } }],
+}
+
+export const CfgAnsweredShape: RecordShape = {
+  kind: 'record',
+  name: 'CfgAnswered',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'call', shape: CfgCallShape },
+    { name: 'result', shape: CfgResultShape },
+  ],
+}
+
+export const TrackShutdownsShape: RecordShape = {
+  kind: 'record',
+  name: 'TrackShutdowns',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }],
+}
+
+export const UntrackShutdownsShape: RecordShape = {
+  kind: 'record',
+  name: 'UntrackShutdowns',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }],
+}
+
+export const CfgClientGoneShape: RecordShape = {
+  kind: 'record',
+  name: 'CfgClientGone',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }],
+}
+
+export const ShutdownProposedShape: RecordShape = {
+  kind: 'record',
+  name: 'ShutdownProposed',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'mode', shape: ShutdownModeShape }],
+}
+
+export const ReloadOrderedShape: RecordShape = {
+  kind: 'record',
+  name: 'ReloadOrdered',
+  tag: true,
+  fields: [
+    { name: 'from', shape: { kind: 'node' } },
+    { name: 'client', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const ReloadEndedShape: RecordShape = {
+  kind: 'record',
+  name: 'ReloadEnded',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'succeeded', shape: { kind: 'bool' } }],
+}
+
+export const KeyChangeOrderedShape: RecordShape = { kind: 'record', name: 'KeyChangeOrdered', tag: true, fields: [] }
+
+export const KillOrderedShape: RecordShape = {
+  kind: 'record',
+  name: 'KillOrdered',
+  tag: true,
+  fields: [{ name: 'from', shape: { kind: 'node' } }, { name: 'reason', shape: { kind: 'text' } }],
+}
+
+export const ShutdownOrderedShape: RecordShape = { kind: 'record', name: 'ShutdownOrdered', tag: true, fields: [] }
+
+export const ShutdownAnnouncedShape: RecordShape = {
+  kind: 'record',
+  name: 'ShutdownAnnounced',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const ShutdownVetoedShape: RecordShape = {
+  kind: 'record',
+  name: 'ShutdownVetoed',
+  tag: true,
+  fields: [{ name: 'refused', shape: { kind: 'int' } }, { name: 'silent', shape: { kind: 'int' } }],
+}
+
+export const ShutdownProposalShape: RecordShape = {
+  kind: 'record',
+  name: 'ShutdownProposal',
+  tag: false,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'mode', shape: ShutdownModeShape },
+    { name: 'silent', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'refused', shape: { kind: 'set', of: { kind: 'int' } } },
+  ],
+}
+
+const replies$ = maker<Named>('kind')
+const KillOrdered$ = maker<KillOrdered>('kind', 'from', 'reason')
+const ShutdownAnnounced$ = maker<ShutdownAnnounced>('kind', 'node')
+const ShutdownOrdered$ = maker<ShutdownOrdered>('kind')
+const ReloadOrdered$ = maker<ReloadOrdered>('kind', 'from', 'client')
+const KeyChangeOrdered$ = maker<KeyChangeOrdered>('kind')
+const CfgAnswered$ = maker<CfgAnswered>('kind', 'client', 'call', 'result')
+const KillNode$ = maker<Payload>('kind', 'node', 'reason')
+const Multicast$ = maker<Multicast>('kind', 'payload')
+const ReloadConfig$ = maker<Payload>('kind')
+const ShutdownProposed$ = maker<ShutdownProposed>('kind', 'client', 'mode')
+const ShutdownProposal$ = maker<ShutdownProposal>('client', 'mode', 'silent', 'refused')
+const ShutdownVetoed$ = maker<ShutdownVetoed>('kind', 'refused', 'silent')
+const ShutdownNode$ = maker<Payload>('kind')
+
+/** While no ring delivers them, requests must not pile up. */
+export const mostReloads: number = 16
+
+export interface CfgConfig {}
+
+export interface CfgState {
+  readonly joined: SortedSet<NodeId>
+  readonly trackers: SortedSet<number>
+  readonly proposal: ShutdownProposal | null
+  /**
+   * What this node has multicast and not yet delivered: a shutdown, kills of these nodes, reloads for these clients.
+   */
+  readonly departing: boolean
+  readonly killing: SortedSet<NodeId>
+  readonly reloaders: List<number>
+  readonly armed: SortedSet<Named>
+}
+
+type CfgGiven = Given<CfgConfig>
+type CfgReading = Reading<CfgConfig, CfgState>
+type CfgWork = Work<CfgConfig, CfgState>
+
+const replies: Named = replies$({ kind: 'replies' })
+
+/** The state before `start`. */
+function fresh(): CfgState {
+  return {
+    joined: emptySet<NodeId>(),
+    trackers: emptySet<number>(),
+    proposal: null,
+    departing: false,
+    killing: emptySet<NodeId>(),
+    reloaders: List.of<number>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: CfgState): Open<CfgState> {
+  return {
+    joined: state.joined,
+    trackers: state.trackers,
+    proposal: state.proposal,
+    departing: state.departing,
+    killing: state.killing,
+    reloaders: state.reloaders,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<CfgWork> {
+  return match<string, Reaction<CfgWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Deliver', () => onlyFor(
+      'payload',
+      ['KillNode', 'ShutdownNode', 'ReloadConfig', 'ActivateCrypto'],
+      'of another service',
+      (x, { body }) => onDeliver(x, body as Deliver),
+    ))
+    .with('AskKill', () => (x, { body }) => onAskKill(x, body as AskKill))
+    .with('AskReload', () => (x, { body }) => onAskReload(x, body as AskReload))
+    .with('ReloadEnded', () => (x, { body }) => onReloadEnded(x, body as ReloadEnded))
+    .with('AskShutdown', () => (x, { body }) => onAskShutdown(x, body as AskShutdown))
+    .with('TrackShutdowns', () => (x, { body }) => onTrackShutdowns(x, body as TrackShutdowns))
+    .with('ReplyToShutdown', () => (x, { body }) => onReplyToShutdown(x, body as ReplyToShutdown))
+    .with('UntrackShutdowns', () => (x, { body }) => onUntrackShutdowns(x, body as UntrackShutdowns))
+    .with('CfgClientGone', () => (x, { body }) => onCfgClientGone(x, body as CfgClientGone))
+    .with('replies', () => x => onReplies(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/corosync/cfg.mu:58 */
+function onRegular(x: CfgWork, { members }: Regular): void {
+  const { state } = x
+  state.joined = x.wrote(8, members)
+}
+
+/** spec/corosync/cfg.mu:60 */
+function onDeliver(x: CfgWork, { payload, from: peer }: Deliver): void {
+  const { self, state } = x
+  if (payload.kind === 'KillNode') {
+    const { node, reason } = payload
+    if (x.asked(9, peer === self)) {
+      state.killing = x.wrote(10, without(state.killing, setOf<NodeId>([node])))
+    }
+    if (x.asked(11, node === self)) {
+      x.emit(KillOrdered$({ kind: 'KillOrdered', from: peer, reason }))
+    }
+  } else if (payload.kind === 'ShutdownNode') {
+    x.emit(ShutdownAnnounced$({ kind: 'ShutdownAnnounced', node: peer }))
+    if (x.asked(12, peer === self)) {
+      x.emit(ShutdownOrdered$({ kind: 'ShutdownOrdered' }))
+    }
+  } else if (payload.kind === 'ReloadConfig') {
+    x.emit(ReloadOrdered$({ kind: 'ReloadOrdered', from: peer, client: peer === self ? first(state.reloaders) : null }))
+    if (x.asked(13, peer === self)) {
+      state.reloaders = x.wrote(14, drop(state.reloaders, 1))
+    }
+  } else if (payload.kind === 'ActivateCrypto') {
+    x.emit(KeyChangeOrdered$({ kind: 'KeyChangeOrdered' }))
+  } else {
+    x.ignore('of another service')
+  }
+}
+
+/** spec/corosync/cfg.mu:80 */
+function onAskKill(x: CfgWork, { client, node, reason }: AskKill): void {
+  const { state } = x
+  x.emit(CfgAnswered$({
+    kind: 'CfgAnswered',
+    client,
+    call: 'KillCall',
+    result: has(state.joined, node) ? 'CfgOk' : 'NoSuchMember',
+  }))
+  if (!x.asked(15, has(state.joined, node))) return x.refuse(15) // it would hit the node when it joins
+  if (!x.asked(16, !has(state.killing, node))) return x.refuse(16) // its kill is under way
+  state.killing = x.wrote(17, union(state.killing, setOf<NodeId>([node])))
+  x.emit(Multicast$({ kind: 'Multicast', payload: KillNode$({ kind: 'KillNode', node, reason }) }))
+}
+
+/** spec/corosync/cfg.mu:88 */
+function onAskReload(x: CfgWork, { client }: AskReload): void {
+  const { state } = x
+  if (x.asked(18, size(state.reloaders) < mostReloads)) {
+    state.reloaders = x.wrote(19, append(state.reloaders, client))
+    x.emit(Multicast$({ kind: 'Multicast', payload: ReloadConfig$({ kind: 'ReloadConfig' }) }))
+  } else {
+    x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ReloadCall', result: 'TooManyReloads' }))
+  }
+}
+
+/** spec/corosync/cfg.mu:96 */
+function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
+  x.emit(CfgAnswered$({
+    kind: 'CfgAnswered',
+    client,
+    call: 'ReloadCall',
+    result: succeeded ? 'CfgOk' : 'ReloadRejected',
+  }))
+}
+
+/** spec/corosync/cfg.mu:102 */
+function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void {
+  const { state } = x
+  if (x.asked(20, mode === 'Immediate')) {
+    depart(x, client)
+  } else if (x.asked(21, state.proposal !== null)) {
+    x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'AlreadyProposed' }))
+  } else {
+    const asked = without(state.trackers, setOf<number>([client]))
+    for (const tracker of asked.items) {
+      x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client: tracker, mode }))
+    }
+    x.arm(replies, delay(timeout, '110:7'))
+    review(x, ShutdownProposal$({ client, mode, silent: asked, refused: emptySet<number>() }))
+  }
+}
+
+/** spec/corosync/cfg.mu:115 */
+function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
+  const { state } = x
+  if (!x.asked(22, !has(state.trackers, client))) return x.refuse(22) // it tracks already
+  state.trackers = x.wrote(23, union(state.trackers, setOf<number>([client])))
+  if (!x.asked(24, state.proposal !== null)) return x.refuse(24) // there is nothing to ask it
+  const open = state.proposal
+  if (open !== null) {
+    if (!x.asked(25, open.client !== client)) return x.refuse(25) // there is nothing to ask it
+    state.proposal = x.wrote(26, alter(open, { silent: union(open.silent, setOf<number>([client])) }))
+    x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client, mode: open.mode }))
+  } else {}
+}
+
+/**
+ * Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's.
+ * (spec/corosync/cfg.mu:124)
+ */
+function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): void {
+  const { state } = x
+  x.emit(CfgAnswered$({
+    kind: 'CfgAnswered',
+    client,
+    call: 'ReplyCall',
+    result: state.proposal === null ? 'NothingProposed' : 'CfgOk',
+  }))
+  if (!x.asked(27, state.proposal !== null)) return x.refuse(27) // it was not asked, or has replied
+  const open = state.proposal
+  if (open !== null) {
+    if (!x.asked(28, has(open.silent, client))) return x.refuse(28) // it was not asked, or has replied
+    const refused = agrees ? open.refused : union(open.refused, setOf<number>([client]))
+    review(x, alter(open, { silent: without(open.silent, setOf<number>([client])), refused }))
+  } else {}
+}
+
+/** spec/corosync/cfg.mu:131 */
+function onUntrackShutdowns(x: CfgWork, { client }: UntrackShutdowns): void {
+  untrack(x, client)
+}
+
+/** spec/corosync/cfg.mu:132 */
+function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
+  const { state } = x
+  const open = state.proposal
+  matched: {
+    if (open !== null) {
+      if (x.asked(29, open.client === client)) {
+        withdraw(x)
+        break matched
+      }
+    }
+    {
+      x.ignore('it has proposed nothing')
+      break matched
+    }
+  }
+  untrack(x, client)
+}
+
+/** Silence is a veto. (spec/corosync/cfg.mu:148) */
+function onReplies(x: CfgWork): void {
+  const { state } = x
+  if (!x.asked(30, state.proposal !== null)) return x.refuse(30) // it is cancelled with the proposal
+  const open = state.proposal
+  if (open !== null) {
+    decide(x, open)
+  } else {}
+}
+
+/** Who no longer tracks has no objection, whatever it replied. (spec/corosync/cfg.mu:141) */
+function untrack(x: CfgWork, client: number): void {
+  const { state } = x
+  state.trackers = x.wrote(0, without(state.trackers, setOf<number>([client])))
+  if (!x.asked(1, state.proposal !== null)) return // nothing waits for it
+  const open = state.proposal
+  if (open !== null) {
+    review(
+      x,
+      alter(open, {
+        silent: without(open.silent, setOf<number>([client])),
+        refused: without(open.refused, setOf<number>([client])),
+      }),
+    )
+  } else {}
+}
+
+/** spec/corosync/cfg.mu:153 */
+function review(x: CfgWork, open: ShutdownProposal): void {
+  const { state } = x
+  state.proposal = x.wrote(2, open)
+  if (x.asked(3, size(open.silent) === 0)) {
+    decide(x, open)
+  }
+}
+
+/** spec/corosync/cfg.mu:158 */
+function decide(x: CfgWork, open: ShutdownProposal): void {
+  withdraw(x)
+  if (x.asked(4, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
+    depart(x, open.client)
+  } else {
+    x.emit(ShutdownVetoed$({ kind: 'ShutdownVetoed', refused: size(open.refused), silent: size(open.silent) }))
+    x.emit(CfgAnswered$({ kind: 'CfgAnswered', client: open.client, call: 'ShutdownCall', result: 'Vetoed' }))
+  }
+}
+
+/** spec/corosync/cfg.mu:168 */
+function withdraw(x: CfgWork): void {
+  const { state } = x
+  state.proposal = x.wrote(5, null)
+  x.cancel(replies)
+}
+
+/**
+ * The node stops when the ring has delivered this, so the others log why it leaves.
+ * (spec/corosync/cfg.mu:174)
+ */
+function depart(x: CfgWork, client: number): void {
+  const { state } = x
+  x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'CfgOk' }))
+  if (!x.asked(6, !state.departing)) return // it is announced already
+  state.departing = x.wrote(7, true)
+  x.emit(Multicast$({ kind: 'Multicast', payload: ShutdownNode$({ kind: 'ShutdownNode' }) }))
+}
+
+const settings: Settings<CfgConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 142, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
+  /* 1 */ { kind: 'when', file, line: 143, column: 10, text: 'proposal is Some(open)', reason: 'nothing waits for it' },
+  /* 2 */ { kind: 'assign', file, line: 154, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
+  /* 3 */ { kind: 'if', file, line: 155, column: 8, text: 'open.silent == {}' },
+  /* 4 */ { kind: 'if', file, line: 160, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
+  /* 5 */ { kind: 'assign', file, line: 169, column: 5, text: 'proposal := None', field: 'proposal' },
+  /* 6 */ { kind: 'when', file, line: 176, column: 10, text: 'not departing', reason: 'it is announced already' },
+  /* 7 */ { kind: 'assign', file, line: 177, column: 5, text: 'departing := true', field: 'departing' },
+  /* 8 */ { kind: 'assign', file, line: 58, column: 25, text: 'joined := members', field: 'joined' },
+  /* 9 */ { kind: 'if', file, line: 63, column: 12, text: 'peer == self' },
+  /* 10 */ { kind: 'assign', file, line: 63, column: 27, text: 'killing := killing - { node }', field: 'killing' },
+  /* 11 */ { kind: 'if', file, line: 64, column: 12, text: 'node == self' },
+  /* 12 */ { kind: 'if', file, line: 68, column: 12, text: 'peer == self' },
+  /* 13 */ { kind: 'if', file, line: 73, column: 12, text: 'peer == self' },
+  /* 14 */ { kind: 'assign', file, line: 73, column: 27, text: 'reloaders := drop(reloaders, 1)', field: 'reloaders' },
+  /* 15 */ { kind: 'when', file, line: 82, column: 10, text: 'node in joined', reason: 'it would hit the node when it joins' },
+  /* 16 */ { kind: 'when', file, line: 83, column: 10, text: 'node not in killing', reason: 'its kill is under way' },
+  /* 17 */ { kind: 'assign', file, line: 84, column: 5, text: 'killing := killing + { node }', field: 'killing' },
+  /* 18 */ { kind: 'if', file, line: 89, column: 8, text: 'size(reloaders) < mostReloads' },
+  /* 19 */ { kind: 'assign', file, line: 90, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
+  /* 20 */ { kind: 'if', file, line: 103, column: 8, text: 'mode == Immediate' },
+  /* 21 */ { kind: 'if', file, line: 105, column: 15, text: 'proposal != None' },
+  /* 22 */ { kind: 'when', file, line: 116, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
+  /* 23 */ { kind: 'assign', file, line: 117, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
+  /* 24 */ { kind: 'when', file, line: 118, column: 10, text: 'proposal is Some(open) and open.client != client', reason: 'there is nothing to ask it' },
+  /* 25 */ { kind: 'when', file, line: 118, column: 37, text: 'open.client != client', reason: 'there is nothing to ask it' },
+  /* 26 */ { kind: 'assign', file, line: 119, column: 5, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
+  /* 27 */ { kind: 'when', file, line: 126, column: 10, text: 'proposal is Some(open) and client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 28 */ { kind: 'when', file, line: 126, column: 37, text: 'client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 29 */ { kind: 'where', file, line: 134, column: 24, text: 'open.client == client' },
+  /* 30 */ { kind: 'when', file, line: 149, column: 10, text: 'proposal is Some(open)', reason: 'it is cancelled with the proposal' },
+]
+
+const rules: Rules<CfgConfig, CfgState> = {
+  state: [
+    { name: 'joined', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'trackers', shape: { kind: 'set', of: { kind: 'int' } }, durable: false },
+    { name: 'proposal', shape: { kind: 'option', of: ShutdownProposalShape }, durable: false },
+    { name: 'departing', shape: { kind: 'bool' }, durable: false },
+    { name: 'killing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'reloaders', shape: { kind: 'list', of: { kind: 'int' } }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<CfgState, Open<CfgState>>(before, write),
+}
+
+/** spec/corosync/cfg.mu:46 */
+export const Cfg: Machine<CfgConfig, CfgState, {
+  hears: Regular
+    | Deliver
+    | AskKill
+    | AskReload
+    | ReloadEnded
+    | AskShutdown
+    | TrackShutdowns
+    | ReplyToShutdown
+    | UntrackShutdowns
+    | CfgClientGone,
+  emits: ShutdownVetoed
+    | CfgAnswered
+    | Multicast
+    | KillOrdered
+    | ShutdownAnnounced
+    | ShutdownOrdered
+    | ReloadOrdered
+    | KeyChangeOrdered
+    | ShutdownProposed,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Cfg',
+  module: 'corosync/cfg',
+  hash: '8912a57e52f82b0b54783ebc99e20b4a65889de6ec1980535d5e04c7a8e85b1f',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'replies', tag: true, fields: [] }],
+  receives: [],
+  hears: [
+    RegularShape,
+    DeliverShape,
+    AskKillShape,
+    AskReloadShape,
+    ReloadEndedShape,
+    AskShutdownShape,
+    TrackShutdownsShape,
+    ReplyToShutdownShape,
+    UntrackShutdownsShape,
+    CfgClientGoneShape,
+  ],
+  sends: [],
+  emits: [
+    ShutdownVetoedShape,
+    CfgAnsweredShape,
+    MulticastShape,
+    KillOrderedShape,
+    ShutdownAnnouncedShape,
+    ShutdownOrderedShape,
+    ReloadOrderedShape,
+    KeyChangeOrderedShape,
+    ShutdownProposedShape,
+  ],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

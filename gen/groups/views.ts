@@ -1,0 +1,759 @@
+// Written by `npm run gen` from spec/groups/views.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { alter, append, drop, emptySet, size } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, same } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type CameAlong,
+  CameAlongShape,
+  type Cast,
+  CastShape,
+  type Dropped,
+  DroppedShape,
+  type Event,
+  EventShape,
+  type Gone,
+  GoneShape,
+  type Heard,
+  HeardShape,
+  type LeaveGroup,
+  LeaveGroupShape,
+  type Position,
+  PositionShape,
+  type Published,
+  PublishedShape,
+  type Quorum,
+  QuorumShape,
+  type Received,
+  ReceivedShape,
+  type Restarted,
+  RestartedShape,
+  type Returns,
+  ReturnsShape,
+  type RingInstalled,
+  RingInstalledShape,
+  type ToGroup,
+  ToGroupShape,
+} from '../groups/view-filter.ts'
+import {
+  type Deliver,
+  DeliverShape,
+  type GroupMessage,
+  GroupMessageShape,
+  type Multicast,
+  MulticastShape,
+  type Payload,
+  type Regular,
+  RegularShape,
+  type Ring,
+  RingShape,
+  type SyncDone,
+  SyncDoneShape,
+  type Transitional,
+  TransitionalShape,
+  type ViewId,
+  ViewIdShape,
+} from '../totem/types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum.ts'
+
+/**
+ * A group with views on a corosync node: between the filter of spec/groups/view-filter, the ring, votequorum, and the process of the
+ * group on this node, which is a client of the node. A node has one such group, and one process in it.
+ *
+ * What the filters say to each other rides in the ring's one order, behind the synchronisation of services, as what process
+ * groups say does. On the wire it is a multicast to a closed process group of that name, in which nobody is a member:
+ * corosync carries it in its order and hands it to none of its clients.
+ */
+
+const file = 'spec/groups/views.mu'
+const { int, sum } = partialOps(file)
+
+/** What becomes of a request; the names are those of cs_error_t. (spec/groups/views.mu:14) */
+export type ViewResult =
+  | 'Ok'
+  | 'TryAgain'
+  | 'Exist'
+  | 'NotExist'
+  | 'InvalidParam'
+  | 'Access'
+  | 'TooBig'
+  | 'NotSupported'
+
+/**
+ * From a client, a number that whoever runs the node gives out: its process wants to be in the group; without state, or with
+ * that of a view. (spec/groups/views.mu:20)
+ */
+export type ViewJoin = Rec & {
+  readonly kind: 'ViewJoin'
+  readonly client: number
+  readonly group: string
+  readonly view: ViewId | null
+}
+
+/** spec/groups/views.mu:21 */
+export type ViewLeave = Rec & { readonly kind: 'ViewLeave'; readonly client: number }
+
+/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:23) */
+export type ViewSend = Rec & {
+  readonly kind: 'ViewSend'
+  readonly client: number
+  readonly body: string
+  readonly size: number
+}
+
+/** The client is gone, without a word or with one. (spec/groups/views.mu:25) */
+export type ViewFinalize = Rec & { readonly kind: 'ViewFinalize'; readonly client: number }
+
+/** To a client: what becomes of its last request. (spec/groups/views.mu:28) */
+export type ViewAnswer = Rec & { readonly kind: 'ViewAnswer'; readonly client: number; readonly result: ViewResult }
+
+/**
+ * To the client whose process is in the group: what happens to its membership, a message of the view, and how many of its
+ * messages, all that it had not got back, were not sent and will not be. (spec/groups/views.mu:31)
+ */
+export type ViewEvent = Rec & {
+  readonly kind: 'ViewEvent'
+  readonly client: number
+  readonly position: Position
+  readonly event: Event
+}
+
+/** spec/groups/views.mu:32 */
+export type ViewDeliver = Rec & {
+  readonly kind: 'ViewDeliver'
+  readonly client: number
+  readonly view: ViewId
+  readonly body: string
+  readonly node: NodeId
+}
+
+/** spec/groups/views.mu:33 */
+export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
+
+/** It is out of the group, as it wished. (spec/groups/views.mu:35) */
+export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
+
+/** The process of the group on this node. `Going`: its leave is on its way. (spec/groups/views.mu:38) */
+export type Presence = 'Present' | 'Going' | 'Outcast'
+
+/** spec/groups/views.mu:39 */
+export type Process = Rec & { readonly client: number; readonly presence: Presence }
+
+export const ViewResultShape: EnumShape = {
+  kind: 'enum',
+  name: 'ViewResult',
+  cases: [
+    { name: 'Ok', fields: [] },
+    { name: 'TryAgain', fields: [] },
+    { name: 'Exist', fields: [] },
+    { name: 'NotExist', fields: [] },
+    { name: 'InvalidParam', fields: [] },
+    { name: 'Access', fields: [] },
+    { name: 'TooBig', fields: [] },
+    { name: 'NotSupported', fields: [] },
+  ],
+}
+
+export const ViewJoinShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewJoin',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'group', shape: { kind: 'text' } },
+    { name: 'view', shape: { kind: 'option', of: ViewIdShape } },
+  ],
+}
+
+export const ViewLeaveShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewLeave',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }],
+}
+
+export const ViewSendShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewSend',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'body', shape: { kind: 'text' } },
+    { name: 'size', shape: { kind: 'int' } },
+  ],
+}
+
+export const ViewFinalizeShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewFinalize',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }],
+}
+
+export const ViewAnswerShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewAnswer',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'result', shape: ViewResultShape }],
+}
+
+export const ViewEventShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewEvent',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'position', shape: PositionShape },
+    { name: 'event', shape: EventShape },
+  ],
+}
+
+export const ViewDeliverShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewDeliver',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'view', shape: ViewIdShape },
+    { name: 'body', shape: { kind: 'text' } },
+    { name: 'node', shape: { kind: 'node' } },
+  ],
+}
+
+export const ViewDroppedShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewDropped',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'count', shape: { kind: 'int' } }],
+}
+
+export const ViewLeftShape: RecordShape = {
+  kind: 'record',
+  name: 'ViewLeft',
+  tag: true,
+  fields: [{ name: 'client', shape: { kind: 'int' } }],
+}
+
+export const PresenceShape: EnumShape = {
+  kind: 'enum',
+  name: 'Presence',
+  cases: [{ name: 'Present', fields: [] }, { name: 'Going', fields: [] }, { name: 'Outcast', fields: [] }],
+}
+
+export const ProcessShape: RecordShape = {
+  kind: 'record',
+  name: 'Process',
+  tag: false,
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'presence', shape: PresenceShape }],
+}
+
+const ViewAnswer$ = maker<ViewAnswer>('kind', 'client', 'result')
+const Process$ = maker<Process>('client', 'presence')
+const Restarted$ = maker<Restarted>('kind')
+const Returns$ = maker<Returns>('kind', 'known')
+const ToGroup$ = maker<ToGroup>('kind', 'body')
+const ViewEvent$ = maker<ViewEvent>('kind', 'client', 'position', 'event')
+const ViewDeliver$ = maker<ViewDeliver>('kind', 'client', 'view', 'body', 'node')
+const ViewDropped$ = maker<ViewDropped>('kind', 'client', 'count')
+const ViewLeft$ = maker<ViewLeft>('kind', 'client')
+const FilterMcast$ = maker<Payload>('kind', 'group', 'message')
+const Multicast$ = maker<Multicast>('kind', 'payload')
+const Heard$ = maker<Heard>('kind', 'message', 'from')
+const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
+const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
+const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
+const LeaveGroup$ = maker<LeaveGroup>('kind')
+
+/**
+ * The largest message. What is larger is sent in parts: a node keeps them until they are back, and sends them again in the
+ * next view.
+ */
+export const largest: number = 65536
+
+/** What a message takes beside its body, in bytes. */
+export const overhead: number = 200
+
+export interface ViewsConfig {
+  /** The name of the group; without one this node has none. */
+  readonly group: string | null
+  /** How many bytes of its process a node has under way, or keeps for the next view, before it has to try again. */
+  readonly underWay: number
+}
+
+export interface ViewsState {
+  readonly ours: Process | null
+  /** The last process with state had to go, and nobody has started anew since. */
+  readonly evicted: boolean
+  /** The sizes of its messages that have not come back yet, overhead included. */
+  readonly owed: List<number>
+  readonly ring: Ring | null
+  readonly synchronised: boolean
+  /** What waits for the end of the synchronisation. */
+  readonly held: List<GroupMessage>
+  readonly armed: SortedSet<Named>
+}
+
+type ViewsGiven = Given<ViewsConfig>
+type ViewsReading = Reading<ViewsConfig, ViewsState>
+type ViewsWork = Work<ViewsConfig, ViewsState>
+
+/** The state before `start`. */
+function fresh(): ViewsState {
+  return {
+    ours: null,
+    evicted: false,
+    owed: List.of<number>(),
+    ring: null,
+    synchronised: false,
+    held: List.of<GroupMessage>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: ViewsState): Open<ViewsState> {
+  return {
+    ours: state.ours,
+    evicted: state.evicted,
+    owed: state.owed,
+    ring: state.ring,
+    synchronised: state.synchronised,
+    held: state.held,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<ViewsWork> {
+  return match<string, Reaction<ViewsWork>>(name)
+    .with('start', () => () => {})
+    .with('ViewJoin', () => (x, { body }) => onViewJoin(x, body as ViewJoin))
+    .with('ViewLeave', () => (x, { body }) => onViewLeave(x, body as ViewLeave))
+    .with('ViewFinalize', () => (x, { body }) => onViewFinalize(x, body as ViewFinalize))
+    .with('ViewSend', () => (x, { body }) => onViewSend(x, body as ViewSend))
+    .with('Published', () => (x, { body }) => onPublished(x, body as Published))
+    .with('Received', () => (x, { body }) => onReceived(x, body as Received))
+    .with('Dropped', () => (x, { body }) => onDropped(x, body as Dropped))
+    .with('Gone', () => x => onGone(x))
+    .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
+    .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
+    .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
+    .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/groups/views.mu:68 */
+function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): void {
+  const { state } = x
+  const result = admission(x, client, group, known)
+  x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
+  if (!x.asked(3, result === 'Ok')) return x.refuse(3) // it may not join now
+  state.ours = x.wrote(4, Process$({ client, presence: 'Present' }))
+  if (known === null) {
+    state.evicted = x.wrote(5, false)
+    x.emit(Restarted$({ kind: 'Restarted' }))
+  } else {
+    x.emit(Returns$({ kind: 'Returns', known }))
+  }
+}
+
+/** spec/groups/views.mu:101 */
+function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
+  const { state } = x
+  const one = state.ours
+  matched: {
+    if (one !== null) {
+      if (x.asked(6, one.client === client && one.presence !== 'Going')) {
+        x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result: 'Ok' }))
+        go(x, one)
+        break matched
+      }
+    }
+    {
+      x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result: 'NotExist' }))
+      break matched
+    }
+  }
+}
+
+/** spec/groups/views.mu:110 */
+function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
+  const { state } = x
+  if (!x.asked(7, state.ours !== null)) return x.refuse(7) // its process is not in the group
+  const one = state.ours
+  if (one !== null) {
+    // its process is not in the group
+    if (!x.asked(8, one.client === client && one.presence !== 'Going')) return x.refuse(8)
+    go(x, one)
+  } else {}
+}
+
+/** spec/groups/views.mu:126 */
+function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
+  const { state } = x
+  const one = state.ours
+  matched: {
+    if (one !== null) {
+      if (x.asked(9, one.client === client && one.presence === 'Present')) {
+        const result = capacity(x, bytes)
+        x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
+        if (!x.asked(10, result === 'Ok')) return x.refuse(10) // there is no room for it
+        state.owed = x.wrote(11, append(state.owed, int(bytes + overhead, '132:30')))
+        x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
+        break matched
+      }
+    }
+    {
+      x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result: 'NotExist' }))
+      break matched
+    }
+  }
+}
+
+/** spec/groups/views.mu:146 */
+function onPublished(x: ViewsWork, { position, event }: Published): void {
+  const { state } = x
+  if (!x.asked(12, state.ours !== null)) return x.refuse(12) // nobody is in the group here
+  const one = state.ours
+  if (one !== null) {
+    if (event.kind === 'Evicts') {
+      state.evicted = x.wrote(13, true)
+      if (x.asked(14, one.presence === 'Present')) {
+        state.ours = x.wrote(15, alter(one, { presence: 'Outcast' }))
+      }
+    } else {
+      x.ignore('it stays')
+    }
+    x.emit(ViewEvent$({ kind: 'ViewEvent', client: one.client, position, event }))
+  } else {}
+}
+
+/** spec/groups/views.mu:157 */
+function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received): void {
+  const { self, state } = x
+  if (x.asked(16, from2 === self)) {
+    state.owed = x.wrote(17, drop(state.owed, 1))
+  }
+  if (!x.asked(18, state.ours !== null)) return x.refuse(18) // nobody is in the group here
+  const one = state.ours
+  if (one !== null) {
+    x.emit(ViewDeliver$({ kind: 'ViewDeliver', client: one.client, view, body: body2, node: from2 }))
+  } else {}
+}
+
+/** spec/groups/views.mu:162 */
+function onDropped(x: ViewsWork, { bodies }: Dropped): void {
+  const { state } = x
+  state.owed = x.wrote(19, List.of<number>())
+  if (!x.asked(20, state.ours !== null)) return x.refuse(20) // nobody is in the group here
+  const one = state.ours
+  if (one !== null) {
+    x.emit(ViewDropped$({ kind: 'ViewDropped', client: one.client, count: size(bodies) }))
+  } else {}
+}
+
+/** spec/groups/views.mu:167 */
+function onGone(x: ViewsWork): void {
+  const { state } = x
+  if (!x.asked(21, state.ours !== null)) return x.refuse(21) // another one is there already
+  const one = state.ours
+  if (one !== null) {
+    if (!x.asked(22, one.presence === 'Going')) return x.refuse(22) // another one is there already
+    state.ours = x.wrote(23, null)
+    x.emit(ViewLeft$({ kind: 'ViewLeft', client: one.client }))
+  } else {}
+}
+
+/** spec/groups/views.mu:175 */
+function onCast(x: ViewsWork, { message }: Cast): void {
+  const { config, state } = x
+  if (!x.asked(24, config.group !== null)) return x.refuse(24) // there are no views here
+  const group = config.group
+  if (group !== null) {
+    if (x.asked(25, state.synchronised)) {
+      x.emit(Multicast$({ kind: 'Multicast', payload: FilterMcast$({ kind: 'FilterMcast', group, message }) }))
+    } else {
+      state.held = x.wrote(26, append(state.held, message))
+    }
+  } else {}
+}
+
+/** spec/groups/views.mu:183 */
+function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
+  const { config } = x
+  if (!x.asked(27, payload.kind === 'FilterMcast')) return x.refuse(27) // of another service
+  if (payload.kind === 'FilterMcast') {
+    const { group, message } = payload
+    if (!x.asked(28, config.group === group)) return x.refuse(28) // of another service
+    x.emit(Heard$({ kind: 'Heard', message, from: peer }))
+  } else {}
+}
+
+/**
+ * Handed on from here, so that the filter hears them in their order among messages.
+ * (spec/groups/views.mu:188)
+ */
+function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
+  const { config } = x
+  if (!x.asked(29, config.group !== null)) return x.refuse(29) // there are no views here
+  x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
+}
+
+/** spec/groups/views.mu:192 */
+function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
+  const { config, state } = x
+  if (!x.asked(30, config.group !== null)) return x.refuse(30) // there are no views here
+  state.ring = x.wrote(31, installed)
+  state.synchronised = x.wrote(32, false)
+  x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
+}
+
+/** spec/groups/views.mu:198 */
+function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
+  const { config, state } = x
+  // there are no views here, or the ring is an earlier one
+  if (!x.asked(33, config.group !== null && same(state.ring, done2))) return x.refuse(33)
+  state.synchronised = x.wrote(34, true)
+  for (const message of state.held.items) {
+    const group = config.group
+    if (group !== null) {
+      x.emit(Multicast$({ kind: 'Multicast', payload: FilterMcast$({ kind: 'FilterMcast', group, message }) }))
+    } else {}
+  }
+  state.held = x.wrote(35, List.of<GroupMessage>())
+}
+
+/** spec/groups/views.mu:207 */
+function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
+  const { config, state } = x
+  if (!x.asked(36, config.group !== null)) return x.refuse(36) // there are no views here
+  if (!x.asked(37, state.ring !== null)) return x.refuse(37) // there is no ring yet
+  const now = state.ring
+  if (now !== null) {
+    x.emit(Quorum$({ kind: 'Quorum', ring: now, quorate }))
+  } else {}
+}
+
+/** Of who was evicted the others know that it is not there. (spec/groups/views.mu:116) */
+function go(x: ViewsWork, one: Process): void {
+  const { state } = x
+  if (x.asked(0, one.presence === 'Outcast')) {
+    state.ours = x.wrote(1, null)
+    x.emit(ViewLeft$({ kind: 'ViewLeft', client: one.client }))
+  } else {
+    state.ours = x.wrote(2, alter(one, { presence: 'Going' }))
+    x.emit(LeaveGroup$({ kind: 'LeaveGroup' }))
+  }
+}
+
+/** spec/groups/views.mu:82 */
+function admission(x: ViewsReading, client: number, group: string, known: ViewId | null): ViewResult {
+  const { config, state } = x
+  if (config.group === null) {
+    return 'NotSupported'
+  }
+  if (config.group !== group) {
+    return 'NotExist'
+  }
+  const one = state.ours
+  if (one !== null) {
+    if (one.presence === 'Going') {
+      return 'TryAgain'
+    }
+  }
+  if (one !== null) {
+    if (one.client !== client || one.presence === 'Present') {
+      return 'Exist'
+    }
+  }
+  {
+    if (known === null) return 'Ok'
+    return claim(x, known)
+  }
+}
+
+/**
+ * Who was evicted starts anew, or not at all. Nobody has been in a view of a ring that is still to come.
+ * (spec/groups/views.mu:96)
+ */
+function claim({ state }: ViewsReading, view: ViewId): ViewResult {
+  const now = state.ring
+  if (now === null) return 'TryAgain'
+  return state.evicted ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
+}
+
+/** spec/groups/views.mu:139 */
+function capacity({ config, state }: ViewsReading, bytes: number): ViewResult {
+  return bytes > largest
+    ? 'TooBig'
+    : size(state.owed) !== 0 &&
+        int(int(sum(state.owed, '141:28') + bytes, '141:28') + overhead, '141:28') > config.underWay
+        ? 'TryAgain'
+        : 'Ok'
+}
+
+const settings: Settings<ViewsConfig> = {
+  fields: [
+    { name: 'group', shape: { kind: 'option', of: { kind: 'text' } }, optional: true },
+    { name: 'underWay', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    group: () => null,
+    underWay: () => 1048576,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 117, column: 8, text: 'one.presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 7, text: 'ours := None', field: 'ours' },
+  /* 2 */ { kind: 'assign', file, line: 121, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
+  /* 3 */ { kind: 'when', file, line: 71, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 4 */ { kind: 'assign', file, line: 72, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
+  /* 5 */ { kind: 'assign', file, line: 75, column: 9, text: 'evicted := false', field: 'evicted' },
+  /* 6 */ { kind: 'where', file, line: 103, column: 23, text: 'one.client == client and one.presence != Going' },
+  /* 7 */ { kind: 'when', file, line: 111, column: 10, text: 'ours is Some(one) and one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 8 */ { kind: 'when', file, line: 111, column: 32, text: 'one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 9 */ { kind: 'where', file, line: 128, column: 23, text: 'one.client == client and one.presence == Present' },
+  /* 10 */ { kind: 'when', file, line: 131, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
+  /* 11 */ { kind: 'assign', file, line: 132, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
+  /* 12 */ { kind: 'when', file, line: 147, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 13 */ { kind: 'assign', file, line: 150, column: 9, text: 'evicted := true', field: 'evicted' },
+  /* 14 */ { kind: 'if', file, line: 151, column: 12, text: 'one.presence == Present' },
+  /* 15 */ { kind: 'assign', file, line: 151, column: 38, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
+  /* 16 */ { kind: 'if', file, line: 158, column: 8, text: 'from == self' },
+  /* 17 */ { kind: 'assign', file, line: 158, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
+  /* 18 */ { kind: 'when', file, line: 159, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 19 */ { kind: 'assign', file, line: 163, column: 5, text: 'owed := []', field: 'owed' },
+  /* 20 */ { kind: 'when', file, line: 164, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 21 */ { kind: 'when', file, line: 168, column: 10, text: 'ours is Some(one) and one.presence == Going', reason: 'another one is there already' },
+  /* 22 */ { kind: 'when', file, line: 168, column: 32, text: 'one.presence == Going', reason: 'another one is there already' },
+  /* 23 */ { kind: 'assign', file, line: 169, column: 5, text: 'ours := None', field: 'ours' },
+  /* 24 */ { kind: 'when', file, line: 176, column: 10, text: 'config.group is Some(group)', reason: 'there are no views here' },
+  /* 25 */ { kind: 'if', file, line: 177, column: 8, text: 'synchronised' },
+  /* 26 */ { kind: 'assign', file, line: 180, column: 7, text: 'held := append(held, message)', field: 'held' },
+  /* 27 */ { kind: 'when', file, line: 184, column: 10, text: 'payload is FilterMcast(group, message) and config.group == Some(group)', reason: 'of another service' },
+  /* 28 */ { kind: 'when', file, line: 184, column: 53, text: 'config.group == Some(group)', reason: 'of another service' },
+  /* 29 */ { kind: 'when', file, line: 189, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 30 */ { kind: 'when', file, line: 193, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 31 */ { kind: 'assign', file, line: 194, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 32 */ { kind: 'assign', file, line: 195, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 33 */ { kind: 'when', file, line: 199, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'there are no views here, or the ring is an earlier one' },
+  /* 34 */ { kind: 'assign', file, line: 200, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 35 */ { kind: 'assign', file, line: 204, column: 5, text: 'held := []', field: 'held' },
+  /* 36 */ { kind: 'when', file, line: 208, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 37 */ { kind: 'when', file, line: 209, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
+]
+
+const rules: Rules<ViewsConfig, ViewsState> = {
+  state: [
+    { name: 'ours', shape: { kind: 'option', of: ProcessShape }, durable: false },
+    { name: 'evicted', shape: { kind: 'bool' }, durable: false },
+    { name: 'owed', shape: { kind: 'list', of: { kind: 'int' } }, durable: false },
+    { name: 'ring', shape: { kind: 'option', of: RingShape }, durable: false },
+    { name: 'synchronised', shape: { kind: 'bool' }, durable: false },
+    { name: 'held', shape: { kind: 'list', of: GroupMessageShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<ViewsState, Open<ViewsState>>(before, write),
+}
+
+/** spec/groups/views.mu:47 */
+export const Views: Machine<ViewsConfig, ViewsState, {
+  hears: ViewJoin
+    | ViewLeave
+    | ViewFinalize
+    | ViewSend
+    | Published
+    | Received
+    | Dropped
+    | Gone
+    | Cast
+    | Deliver
+    | Transitional
+    | Regular
+    | SyncDone
+    | QuorumChanged,
+  emits: ViewLeft
+    | LeaveGroup
+    | ViewAnswer
+    | Restarted
+    | Returns
+    | ToGroup
+    | ViewEvent
+    | ViewDeliver
+    | ViewDropped
+    | Multicast
+    | Heard
+    | CameAlong
+    | RingInstalled
+    | Quorum,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Views',
+  module: 'groups/views',
+  hash: 'f6b0df71f8aa519639fe28b98b6f9f7b37bb8ade8cb8029a2f5e98c27e1aa5be',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [
+    ViewJoinShape,
+    ViewLeaveShape,
+    ViewFinalizeShape,
+    ViewSendShape,
+    PublishedShape,
+    ReceivedShape,
+    DroppedShape,
+    GoneShape,
+    CastShape,
+    DeliverShape,
+    TransitionalShape,
+    RegularShape,
+    SyncDoneShape,
+    QuorumChangedShape,
+  ],
+  sends: [],
+  emits: [
+    ViewLeftShape,
+    LeaveGroupShape,
+    ViewAnswerShape,
+    RestartedShape,
+    ReturnsShape,
+    ToGroupShape,
+    ViewEventShape,
+    ViewDeliverShape,
+    ViewDroppedShape,
+    MulticastShape,
+    HeardShape,
+    CameAlongShape,
+    RingInstalledShape,
+    QuorumShape,
+  ],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

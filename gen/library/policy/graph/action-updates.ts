@@ -1,0 +1,3 @@
+// Written by `npm run gen` from spec/aliases.txt. Do not edit.
+
+export * from '../../../policy/graph/action-updates.ts'

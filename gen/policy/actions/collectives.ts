@@ -1,0 +1,251 @@
+// Written by `npm run gen` from spec/policy/actions/collectives.mu. Do not edit.
+
+import { alter, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, maker } from '../../../src/core/value.ts'
+import { event } from '../../policy/actions/actions.ts'
+import { announced, betweenNotices } from '../../policy/actions/notifications.ts'
+import { withMoves } from '../../policy/actions/primitives.ts'
+import { infinity } from '../../policy/scores.ts'
+import type { Action, Task, Work_ } from '../../policy/state.ts'
+import { cloneIn, instancesIn } from '../../policy/unpack/replicas.ts'
+
+/**
+ * Schedules the actions of all resources after assignment. Primitives get theirs from moves.mu. Groups, clones and bundles get
+ * the pseudo-actions by which Pacemaker orders them as a whole: start, running, stop, stopped, and the same for promote and
+ * demote.
+ */
+
+const file = 'spec/policy/actions/collectives.mu'
+const { itemAt, nested, replaceAt } = partialOps(file)
+
+/**
+ * A summary of the required actions of a collective's instances. `runs` means that one is currently active.
+ * (spec/policy/actions/collectives.mu:59)
+ */
+export type Doings = Rec & {
+  readonly starts: boolean
+  readonly stops: boolean
+  readonly restarts: boolean
+  readonly runs: boolean
+  readonly promotes: boolean
+  readonly demotes: boolean
+}
+
+export const DoingsShape: RecordShape = {
+  kind: 'record',
+  name: 'Doings',
+  tag: false,
+  fields: [
+    { name: 'starts', shape: { kind: 'bool' } },
+    { name: 'stops', shape: { kind: 'bool' } },
+    { name: 'restarts', shape: { kind: 'bool' } },
+    { name: 'runs', shape: { kind: 'bool' } },
+    { name: 'promotes', shape: { kind: 'bool' } },
+    { name: 'demotes', shape: { kind: 'bool' } },
+  ],
+}
+
+const Doings$ = maker<Doings>('starts', 'stops', 'restarts', 'runs', 'promotes', 'demotes')
+
+/** spec/policy/actions/collectives.mu:12 */
+export function planned(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const r of work2.top.items) {
+    work2 = plan(work2, r)
+  }
+  return work2
+}
+
+/** spec/policy/actions/collectives.mu:16 */
+export function plan(work: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      const resource = itemAt(work2.resources, r, '17:18')
+      if (resource.sort === 'Primitive') {
+        work2 = withMoves(work2, r)
+        return work2
+      }
+      if (resource.sort === 'Bundle') {
+        work2 = ofBundle(work2, r)
+        return work2
+      }
+      for (const m of resource.members.items) {
+        work2 = plan(work2, m)
+      }
+      work2 = resource.sort === 'Group' ? ofGroup(work2, r) : ofClone(work2, r)
+      return work2
+    },
+    '16:1',
+  )
+}
+
+/** spec/policy/actions/collectives.mu:30 */
+export function ofGroup(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  for (const task of List.of<Task>('Start', 'Running', 'Stop', 'Stopped').items) {
+    work2 = event(work2, r, task, true, true).work
+  }
+  if (itemAt(work2.resources, r, '32:6').promotable) {
+    for (const task2 of List.of<Task>('Demote', 'Demoted', 'Promote', 'Promoted').items) {
+      work2 = event(work2, r, task2, true, true).work
+    }
+  }
+  return work2
+}
+
+/** spec/policy/actions/collectives.mu:39 */
+export function ofBundle(work: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      for (const p of itemAt(work2.resources, r, '40:12').replicas.items) {
+        for (const part of List.of<number | null>(p.address, p.container, p.connection).items) {
+          if (part !== null) {
+            work2 = plan(work2, part)
+          } else {}
+        }
+      }
+      work2 = ofClone(work2, r)
+      const c = cloneIn(work2, r)
+      if (c !== null) {
+        work2 = plan(work2, c)
+        if (itemAt(work2.resources, c, '48:8').promotable) {
+          for (const task of List.of<Task>('Promote', 'Promoted', 'Demote', 'Demoted').items) {
+            const made = event(work2, r, task, true, true)
+            work2 = made.work
+            if (task === 'Promoted' || task === 'Demoted') {
+              const key = made.action
+              work2 = alter(work2, {
+                actions: replaceAt(
+                  work2.actions,
+                  key,
+                  alter(itemAt(work2.actions, key, '52:50'), { priority: infinity }),
+                  '52:50',
+                ),
+              })
+            }
+          }
+        }
+      } else {}
+      return work2
+    },
+    '39:1',
+  )
+}
+
+/** spec/policy/actions/collectives.mu:61 */
+export function doings(work: Work_, r: number): Doings {
+  return nested(
+    () => {
+      if (size(itemAt(work.resources, r, '62:6').members) === 0) {
+        return doingsOf(work, r)
+      }
+      const all = new List<Doings>(instancesIn(work, r).items.map(m => doings(work, m)))
+      return Doings$({
+        starts: all.items.some(d => d.starts),
+        stops: all.items.some(d2 => d2.stops),
+        restarts: all.items.some(d3 => d3.restarts),
+        runs: all.items.some(d4 => d4.runs),
+        promotes: all.items.some(d5 => d5.promotes),
+        demotes: all.items.some(d6 => d6.demotes),
+      })
+    },
+    '61:1',
+  )
+}
+
+/** spec/policy/actions/collectives.mu:74 */
+export function doingsOf(work: Work_, r: number): Doings {
+  const needed = new List<Action>(
+    itemAt(work.acts, r, '75:42').items.filter(a => !itemAt(work.actions, a, '75:65').optional).map(
+      a => itemAt(work.actions, a, '75:17')
+    ),
+  )
+  const starts = needed.items.some(a2 => a2.task === 'Start' && a2.runnable)
+  const stops = needed.items.some(a3 => a3.task === 'Stop' && (a3.runnable || a3.pseudo))
+  return Doings$({
+    starts,
+    stops,
+    restarts: starts && stops,
+    runs: size(itemAt(work.resources, r, '82:11').active) !== 0,
+    promotes: needed.items.some(a4 => a4.task === 'Promote'),
+    demotes: needed.items.some(a5 => a5.task === 'Demote'),
+  })
+}
+
+/**
+ * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
+ * notifications. (spec/policy/actions/collectives.mu:90)
+ */
+export function ofClone(given2: Work_, r: number): Work_ {
+  const d = doings(given2, r)
+  const start = event(given2, r, 'Start', !d.starts, true)
+  const started = event(start.work, r, 'Running', !d.starts, d.runs || d.starts)
+  const stop = event(started.work, r, 'Stop', !d.stops, true)
+  const stopped = event(stop.work, r, 'Stopped', !d.stops, true)
+  let work: Work_ = stopped.work
+  const key = started.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '97:3'), { priority: infinity }), '97:3'),
+  })
+  const key2 = stopped.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '98:3'), { priority: infinity }), '98:3'),
+  })
+  if (!d.restarts) {
+    const key3 = stop.action
+    work = alter(work, {
+      actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '99:23'), { migratable: true }), '99:23'),
+    })
+  }
+  const notify = itemAt(work.resources, r, '100:16').notify && itemAt(work.resources, r, '100:45').sort === 'Clone'
+  if (notify) {
+    work = announced(work, r, 'Start', start.action, started.action)
+    work = announced(work, r, 'Stop', stop.action, stopped.action)
+    work = betweenNotices(work, r, 'Stop', 'Start')
+  }
+  return itemAt(work.resources, r, '106:13').promotable ? ofPromotable(work, r, d) : work
+}
+
+/**
+ * Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities.
+ * (spec/policy/actions/collectives.mu:110)
+ */
+export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
+  const promote = event(given2, r, 'Promote', !d.promotes, true)
+  const promoted = event(promote.work, r, 'Promoted', !d.promotes, true)
+  const demote = event(promoted.work, r, 'Demote', !d.demotes, true)
+  const demoted = event(demote.work, r, 'Demoted', !d.demotes, true)
+  let work: Work_ = demoted.work
+  const key = promoted.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '116:3'), { priority: infinity }), '116:3'),
+  })
+  const key2 = demoted.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '117:3'), { priority: infinity }), '117:3'),
+  })
+  for (const i of itemAt(work.resources, r, '118:12').members.items) {
+    work = alter(work, {
+      resources: replaceAt(
+        work.resources,
+        i,
+        alter(itemAt(work.resources, i, '118:40'), { priority: itemAt(work.resources, r, '118:70').priority }),
+        '118:40',
+      ),
+    })
+  }
+  if (!itemAt(work.resources, r, '119:10').notify) {
+    return work
+  }
+  work = announced(work, r, 'Promote', promote.action, promoted.action)
+  work = announced(work, r, 'Demote', demote.action, demoted.action)
+  for (const before2 of List.of<Task>('Stop', 'Start', 'Demote').items) {
+    work = betweenNotices(work, r, before2, 'Promote')
+  }
+  work = betweenNotices(work, r, 'Demote', 'Start')
+  return betweenNotices(work, r, 'Demote', 'Stop')
+}

@@ -1,0 +1,354 @@
+// Written by `npm run gen` from spec/policy/actions/primitives.mu. Do not edit.
+
+import { alter, concat, given, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedMap, maker, setOf } from '../../../src/core/value.ts'
+import { act, because, orderTasks, plain, those } from '../../policy/actions/actions.ts'
+import type { Cause } from '../../policy/actions/causes.ts'
+import { withRecurring } from '../../policy/actions/recurring.ts'
+import { afterUnfencing, beforeUnfencing } from '../../policy/actions/unfencing.ts'
+import { type Bond, type Work_, current, promoted, started, stopped, unknown_, unpromoted } from '../../policy/state.ts'
+import { type Value, word } from '../../policy/values.ts'
+
+/**
+ * Schedules the actions that take a primitive from its current node and role to its assigned node and next role: demote, stop,
+ * start, promote, or a live migration. This implements allow-migrate, and the values stop_start and stop_unexpected of
+ * multiple-active.
+ */
+
+const file = 'spec/policy/actions/primitives.mu'
+const { itemAt, replaceAt, unmatched } = partialOps(file)
+
+const NoNode$ = maker<Cause>('kind')
+const MultiplyActive$ = maker<Cause>('kind')
+
+const Bond$After = setOf<Bond>(['After'])
+const Bond$After$Migrates = setOf<Bond>(['After', 'Migrates'])
+const Bond$After$Migrates$Else = setOf<Bond>(['After', 'Migrates', 'Else'])
+
+/**
+ * Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
+ * (spec/policy/actions/primitives.mu:12)
+ */
+export function withMoves(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  if (itemAt(work2.resources, r, '13:6').next === unknown_) {
+    work2 = alter(work2, {
+      resources: replaceAt(
+        work2.resources,
+        r,
+        alter(itemAt(work2.resources, r, '14:5'), {
+          next: itemAt(work2.resources, r, '14:34').place === null ? stopped : started,
+        }),
+        '14:5',
+      ),
+    })
+  }
+  const currentNode = current(work2, r)
+  for (const h of itemAt(work2.resources, r, '17:12').dangling.items) {
+    const made = act(work2, r, plain('Stop'), h, false)
+    work2 = made.work
+    const key = made.action
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '20:5'), { aborts: true }), '20:5'),
+    })
+  }
+  const resource = itemAt(work2.resources, r, '22:18')
+  const moves = currentNode !== null &&
+    resource.place !== null &&
+    currentNode !== resource.place &&
+    resource.next >= started
+  let migrates: boolean = moves && mayMigrate(work2, r, currentNode ?? 0)
+  const clean = new List<number>(
+    resource.active.items.filter(
+      h2 => itemAt(work2.hosts, h2, '26:49').online && !itemAt(work2.hosts, h2, '26:78').unclean
+    ),
+  )
+  const multiplyActive: boolean = (resource.needs === 'Fencing'
+    ? size(resource.active) > 1
+    : size(clean) > 1) as boolean
+  let restarts: boolean = moves
+  const spared: number | null = (multiplyActive &&
+    resource.migration === null &&
+    resource.next > stopped &&
+    word(resource.meta, 'multiple-active', '') === 'stop_unexpected'
+    ? resource.place
+    : null) as number | null
+  const m = resource.migration
+  matched: {
+    if (m !== null) {
+      if (migrates && size(resource.active) === 2 && currentNode === m.source && resource.place === m.target) {
+        // the migration goes on
+        break matched
+      }
+    }
+    if (m !== null) {
+      restarts = true as boolean
+      migrates = false as boolean
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '45:7'), { migration: null }),
+          '45:7',
+        ),
+      })
+      break matched
+    }
+    if (m === null) {
+      if (multiplyActive && word(resource.meta, 'multiple-active', '') !== 'block') {
+        restarts = restarts || again(resource.meta)
+      }
+      break matched
+    }
+    unmatched('37:3')
+  }
+  if (resource.starting) {
+    const made2 = act(work2, r, plain('Start'), resource.place, true)
+    work2 = made2.work
+    const key2 = made2.action
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, key2, alter(itemAt(work2.actions, key2, '56:5'), { shown: true }), '56:5'),
+    })
+  }
+  if (!moves) {
+    if (resource.failed) {
+      restarts = restarts || resource.stops
+    } else if (resource.blocked) {
+      restarts = true as boolean
+    } else if (resource.role > started && currentNode !== null && resource.place !== null) {
+      const made3 = act(work2, r, plain('Start'), resource.place, true)
+      work2 = made3.work
+      restarts = restarts || !itemAt(work2.actions, made3.action, '66:35').optional
+    }
+  }
+  const again2 = !moves && resource.failed && !resource.stops && resource.next === promoted
+  work2 = restarted(work2, r, restarts, again2, spared)
+  work2 = changed(work2, r)
+  work2 = withRecurring(work2, r)
+  work2 = migrates ? migrate(work2, r, currentNode ?? 0) : work2
+  return work2
+}
+
+/** Whether multiple-active asks for a restart. (spec/policy/actions/primitives.mu:77) */
+export function again(meta: SortedMap<string, Value>): boolean {
+  const policy = word(meta, 'multiple-active', 'stop_start')
+  return policy === 'stop_start' || policy === 'stop_unexpected'
+}
+
+/** spec/policy/actions/primitives.mu:82 */
+export function mayMigrate(work: Work_, r: number, from2: number): boolean {
+  const resource = itemAt(work.resources, r, '83:18')
+  return resource.migratable &&
+    resource.managed &&
+    !resource.failed &&
+    !resource.starting &&
+    !itemAt(work.hosts, from2, '89:15').unclean &&
+    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '91:24').unclean : false)
+}
+
+/**
+ * Schedules a restart: down to Stopped and back to the current role. Its actions are optional unless `required`, so that
+ * orderings can require them later. `promotes` requires only the promotion. Nothing is stopped on the node `spared`.
+ * (spec/policy/actions/primitives.mu:98)
+ */
+export function restarted(work: Work_, r: number, required: boolean, promotes: boolean, spared: number | null): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '99:18')
+  if (resource.role === promoted) {
+    work2 = demote(work2, r, !required, spared)
+  }
+  if (resource.role > stopped) {
+    work2 = stop(work2, r, !required, spared)
+  }
+  if (resource.role > resource.next || resource.role <= stopped || resource.blocked) {
+    return work2
+  }
+  work2 = start(work2, r, !required)
+  if (resource.role === promoted && itemAt(work2.resources, r, '105:36').next === promoted) {
+    work2 = promote(work2, r, !(required || promotes))
+  }
+  if (spared !== null) {
+    for (const a of concat(those(work2, r, plain('Start'), spared), those(work2, r, plain('Promote'), spared)).items) {
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '110:50'), { pseudo: true }), '110:50'),
+      })
+    }
+  }
+  return work2
+}
+
+/**
+ * Schedules the required actions that lead from the current role to the next.
+ * (spec/policy/actions/primitives.mu:115)
+ */
+export function changed(given2: Work_, r: number): Work_ {
+  const resource = itemAt(given2.resources, r, '116:18')
+  const from2 = Math.max(stopped, resource.role)
+  const next = resource.next
+  if (from2 === next) {
+    return given2
+  }
+  if (from2 === stopped) {
+    const up = start(given2, r, false)
+    return itemAt(up.resources, r, '122:15').next === promoted ? promote(up, r, false) : up
+  }
+  if (from2 === promoted) {
+    const down = demote(given2, r, false, null)
+    return next === unpromoted ? down : stopFor(down, r, next)
+  }
+  if (next === promoted) {
+    return promote(given2, r, false)
+  }
+  return from2 === started && next === unpromoted ? given2 : stopFor(given2, r, next)
+}
+
+/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/actions/primitives.mu:133) */
+export function stopFor(given2: Work_, r: number, next: number): Work_ {
+  const down = stop(given2, r, false, null)
+  return next === started ? start(down, r, false) : down
+}
+
+/**
+ * Schedules a stop on every active node, except `spared` and the target of a partial migration that continues.
+ * (spec/policy/actions/primitives.mu:139)
+ */
+export function stop(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '140:18')
+  for (const h of resource.active.items) {
+    const arrives: boolean = given(
+      resource.migration,
+      it => it !== null ? it.target === h && resource.place === h : false,
+    )
+    if (!arrives && h !== spared) {
+      const made = act(work2, r, plain('Stop'), h, optional && resource.migration === null)
+      work2 = resource.place === null
+        ? because(made, NoNode$({ kind: 'NoNode' }))
+        : spared !== null ? because(made, MultiplyActive$({ kind: 'MultiplyActive' })) : made.work
+      if (!resource.managed) {
+        const key = made.action
+        work2 = alter(work2, {
+          actions: replaceAt(
+            work2.actions,
+            key,
+            alter(itemAt(work2.actions, key, '152:33'), { runnable: false }),
+            '152:33',
+          ),
+        })
+      }
+      work2 = beforeUnfencing(work2, r, made.action, h)
+    }
+  }
+  return work2
+}
+
+/**
+ * Schedules a start on the assigned node. An unrunnable start is not made required.
+ * (spec/policy/actions/primitives.mu:159)
+ */
+export function start(given2: Work_, r: number, optional: boolean): Work_ {
+  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '160:42').place, true)
+  let work: Work_ = afterUnfencing(made.work, r, made.action, 'Implies')
+  if (itemAt(work.actions, made.action, '162:6').runnable && !optional) {
+    const key = made.action
+    work = alter(work, {
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '163:5'), { optional: false }), '163:5'),
+    })
+  }
+  return work
+}
+
+/** spec/policy/actions/primitives.mu:168 */
+export function demote(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
+  let work2: Work_ = work
+  for (const h of itemAt(work2.resources, r, '169:12').active.items) {
+    if (h !== spared) {
+      work2 = act(work2, r, plain('Demote'), h, optional).work
+    }
+  }
+  return work2
+}
+
+/**
+ * Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
+ * (spec/policy/actions/primitives.mu:175)
+ */
+export function promote(given2: Work_, r: number, optional: boolean): Work_ {
+  const place = itemAt(given2.resources, r, '176:15').place
+  const starts = place === null ? List.of<number>() : those(given2, r, plain('Start'), place)
+  if (starts.items.every(a => itemAt(given2.actions, a, '178:26').runnable)) {
+    return act(given2, r, plain('Promote'), place, optional).work
+  }
+  let work: Work_ = given2
+  for (const a2 of those(work, r, plain('Promote'), place).items) {
+    work = alter(work, {
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '182:52'), { runnable: false }), '182:52'),
+    })
+  }
+  return work
+}
+
+/**
+ * Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
+ * (spec/policy/actions/primitives.mu:187)
+ */
+export function migrate(given2: Work_, r: number, from2: number): Work_ {
+  const place = itemAt(given2.resources, r, '188:15').place
+  const partial = itemAt(given2.resources, r, '189:17').migration !== null
+  const start2 = act(given2, r, plain('Start'), place, true)
+  const stop2 = act(start2.work, r, plain('Stop'), from2, true)
+  let work: Work_ = stop2.work
+  if (!partial) {
+    const migrateTo = act(work, r, plain('MigrateTo'), from2, true)
+    work = migrateTo.work
+    const key = migrateTo.action
+    work = alter(work, {
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '196:5'), { migratable: true }), '196:5'),
+    })
+    const key2 = migrateTo.action
+    work = alter(work, {
+      actions: replaceAt(
+        work.actions,
+        key2,
+        alter(itemAt(work.actions, key2, '197:5'), { needs: itemAt(work.actions, start2.action, '197:45').needs }),
+        '197:5',
+      ),
+    })
+  }
+  const migrateFrom = act(work, r, plain('MigrateFrom'), place, true)
+  work = migrateFrom.work
+  const key3 = migrateFrom.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '201:3'), { migratable: true }), '201:3'),
+  })
+  const key4 = start2.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '202:3'), { migratable: true }), '202:3'),
+  })
+  const key5 = stop2.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '203:3'), { migratable: true }), '203:3'),
+  })
+  const key6 = start2.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '204:3'), { pseudo: true }), '204:3'),
+  })
+  if (partial) {
+    const key7 = migrateFrom.action
+    work = alter(work, {
+      actions: replaceAt(
+        work.actions,
+        key7,
+        alter(itemAt(work.actions, key7, '206:5'), { needs: itemAt(work.actions, start2.action, '206:47').needs }),
+        '206:5',
+      ),
+    })
+    work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', Bond$After)
+  } else {
+    work = orderTasks(work, r, 'Monitor', r, 'MigrateTo', Bond$After)
+    work = orderTasks(work, r, 'MigrateTo', r, 'MigrateFrom', Bond$After$Migrates)
+  }
+  work = orderTasks(work, r, 'MigrateFrom', r, 'Stop', Bond$After$Migrates)
+  return orderTasks(work, r, 'MigrateFrom', r, 'Start', Bond$After$Migrates$Else)
+}

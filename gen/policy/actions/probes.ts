@@ -1,0 +1,358 @@
+// Written by `npm run gen` from spec/policy/actions/probes.mu. Do not edit.
+
+import {
+  alter,
+  emptySet,
+  first,
+  get,
+  given,
+  has,
+  includes,
+  indices,
+  only,
+  size,
+  sortBy,
+  union,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import { act, order, orderTasks, plain, those, tie } from '../../policy/actions/actions.ts'
+import type { Cause } from '../../policy/actions/causes.ts'
+import { cutOff } from '../../policy/actions/remote-orderings.ts'
+import { afterUnfencing } from '../../policy/actions/unfencing.ts'
+import { connectionTo } from '../../policy/constraints/containers.ts'
+import { type Bond, type End, type Work_, isOnRing, placeOf, stopped, topOf } from '../../policy/state.ts'
+import { containerOf, lost } from '../../policy/unpack/remotes.ts'
+import { containers } from '../../policy/unpack/replicas.ts'
+import { perNode } from '../../policy/unpack/resources.ts'
+import { truth } from '../../policy/values.ts'
+
+/**
+ * Schedules probes: a one-time monitor on each online node where a resource's state is unknown, ordered before the resource's
+ * start. This implements enable-startup-probes, resource-discovery and the node attribute resource-discovery-enabled.
+ */
+
+const file = 'spec/policy/actions/probes.mu'
+const { itemAt, nested, replaceAt, valueAt } = partialOps(file)
+
+const CutOff$ = maker<Cause>('kind')
+const Any$ = maker<End>('kind', 'resource', 'key')
+const Done$ = maker<End>('kind', 'action')
+
+const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
+const Bond$Unsettled = setOf<Bond>(['Unsettled'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+
+/**
+ * Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
+ * unrecoverable connection is marked for fencing. (spec/policy/actions/probes.mu:16)
+ */
+export function withProbes(work: Work_): Work_ {
+  let work2: Work_ = work
+  if (!work2.options.probes) {
+    return work2
+  }
+  for (const r of work2.top.items) {
+    if (itemAt(work2.resources, r, '19:8').sort === 'Clone') {
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '20:7'), {
+            members: new List<number>(sortBy(itemAt(work2.resources, r, '20:48').members.items, i => [i])),
+          }),
+          '20:7',
+        ),
+      })
+    }
+  }
+  const unprobed = new List<number>(work2.top.items.filter(r2 => !knownEverywhere(work2, r2)))
+  const done2 = mapOf<number, SortedSet<number>>(unprobed.items.map(r3 => [r3, settledOn(work2, r3)] as const))
+  for (const h of indices(work2.hosts).items) {
+    if (!itemAt(work2.hosts, h, '26:12').online && cutOff(work2, h)) {
+      work2 = lost(work2, h, CutOff$({ kind: 'CutOff' }))
+    }
+    if (itemAt(work2.hosts, h, '27:8').online && !itemAt(work2.hosts, h, '27:37').unclean && !spared(work2, h)) {
+      for (const r4 of unprobed.items) {
+        if (!has(valueAt(done2, r4, '29:21'), h)) {
+          work2 = probe(work2, r4, h)
+        }
+      }
+    }
+  }
+  return work2
+}
+
+/**
+ * The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
+ * (spec/policy/actions/probes.mu:36)
+ */
+export function settledOn(work: Work_, r: number): SortedSet<number> {
+  const clone = itemAt(work.resources, r, '37:15')
+  if (clone.sort !== 'Clone' || clone.unique) {
+    return emptySet<number>()
+  }
+  let hosts: SortedSet<number> = emptySet<number>()
+  for (const i of clone.members.items) {
+    if (itemAt(work.resources, i, '41:8').sort !== 'Primitive') {
+      return emptySet<number>()
+    }
+    hosts = union(hosts, itemAt(work.resources, i, '42:22').probed)
+  }
+  return only(hosts, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
+}
+
+/** spec/policy/actions/probes.mu:47 */
+export function knownEverywhere(work: Work_, r: number): boolean {
+  return nested(
+    () => {
+      const it = itemAt(work.resources, r, '47:54').sort
+      if (it === 'Primitive') return size(itemAt(work.resources, r, '48:21').probed) === size(work.hosts)
+      if (it === 'Group') return itemAt(work.resources, r, '49:24').members.items.every(m => knownEverywhere(work, m))
+      return false
+    },
+    '47:1',
+  )
+}
+
+/**
+ * Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
+ * enabled. (spec/policy/actions/probes.mu:55)
+ */
+export function spared(work: Work_, h: number): boolean {
+  const host = itemAt(work.hosts, h, '56:14')
+  return !isOnRing(host) &&
+    (host.reach === 'Guest' || work.options.fencing) &&
+    !truth(host.attributes, 'resource-discovery-enabled', true)
+}
+
+/** Schedules the probes of a resource and its members on one node. (spec/policy/actions/probes.mu:64) */
+export function probe(given2: Work_, r: number, h: number): Work_ {
+  return nested(
+    () => {
+      const resource = itemAt(given2.resources, r, '65:18')
+      if (resource.sort === 'Clone' && resource.exclusive && (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
+        let work: Work_ = given2
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            r,
+            alter(itemAt(work.resources, r, '69:5'), {
+              scores: replaceAt(itemAt(work.resources, r, '69:5').scores, h, null, '69:5'),
+            }),
+            '69:5',
+          ),
+        })
+        return work
+      }
+      if (resource.sort === 'Clone' && !resource.unique) {
+        return probe(given2, anyInstance(given2, r, h), h)
+      }
+      if (resource.sort === 'Bundle') {
+        return inBundle(given2, r, h)
+      }
+      if (size(resource.members) === 0) {
+        return known(given2, r, h) ? given2 : probeIn(given2, r, h)
+      }
+      let work2: Work_ = given2
+      for (const m of resource.members.items) {
+        work2 = probe(work2, m, h)
+      }
+      return work2
+    },
+    '64:1',
+  )
+}
+
+/** spec/policy/actions/probes.mu:82 */
+export function inBundle(work: Work_, bundle: number, h: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      for (const p of itemAt(work2.resources, bundle, '83:12').replicas.items) {
+        const a = p.address
+        if (a !== null) {
+          work2 = probe(work2, a, h)
+        } else {}
+        const i = p.instance
+        matched: {
+          if (i !== null) {
+            if (p.host === h) {
+              work2 = probe(work2, i, h)
+              break matched
+            }
+          }
+          {
+            break matched
+          }
+        }
+        work2 = apart(probe(work2, p.container, h), bundle, p.container, h)
+        const c = p.connection
+        if (c !== null) {
+          work2 = afterContainer(probe(work2, c, h), p.container, c, h)
+        } else {}
+      }
+      return work2
+    },
+    '82:1',
+  )
+}
+
+/**
+ * If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
+ * (spec/policy/actions/probes.mu:92)
+ */
+export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
+  if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
+    return given2
+  }
+  let work: Work_ = given2
+  for (const other of containers(given2, bundle).items) {
+    if (other !== container) {
+      work = orderTasks(work, container, 'Monitor', other, 'Start', Bond$After$SameNode)
+    }
+  }
+  return work
+}
+
+/**
+ * Orders the probe of a replica's connection after the start of its container.
+ * (spec/policy/actions/probes.mu:106)
+ */
+export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
+  let work: Work_ = given2
+  for (const a of those(given2, connection, plain('Monitor'), h).items) {
+    work = order(
+      work,
+      Any$({ kind: 'Any', resource: container, key: plain('Start') }),
+      Done$({ kind: 'Done', action: a }),
+      Bond$Unsettled,
+    )
+  }
+  return work
+}
+
+/**
+ * The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
+ * (spec/policy/actions/probes.mu:118)
+ */
+export function anyInstance(work: Work_, clone: number, h: number): number {
+  const all = itemAt(work.resources, clone, '119:13').members
+  const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
+  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '121:79')
+}
+
+/** spec/policy/actions/probes.mu:124 */
+export function probedOn(work: Work_, r: number, h: number): boolean {
+  return nested(
+    () => {
+      return size(itemAt(work.resources, r, '125:6').members) === 0
+        ? has(itemAt(work.resources, r, '125:48').probed, h)
+        : itemAt(work.resources, r, '126:20').members.items.some(m => probedOn(work, m, h))
+    },
+    '124:1',
+  )
+}
+
+/**
+ * Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
+ * (spec/policy/actions/probes.mu:129)
+ */
+export function known(work: Work_, r: number, h: number): boolean {
+  const resource = itemAt(work.resources, r, '130:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '131:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '132:41').exclusive
+  const needsClusterNode = resource.device || resource.connects !== null
+  if (needsClusterNode && !isOnRing(itemAt(work.hosts, h, '134:40'))) {
+    return true
+  }
+  if (itemAt(work.hosts, h, '135:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+    return true
+  }
+  const inside = resource.container !== null && resource.connects === null
+  return inside ||
+    resource.removed ||
+    has(resource.probed, h) ||
+    discovery === 'Never' ||
+    exclusive && discovery !== 'Exclusive'
+}
+
+/**
+ * Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
+ * container's probe or stop instead. (spec/policy/actions/probes.mu:143)
+ */
+export function probeIn(given2: Work_, r: number, h: number): Work_ {
+  const c = containerOf(given2, h)
+  if (c === null) return probeOne(given2, r, h)
+  return itemAt(given2.resources, c, '146:8').role === stopped
+    ? behindProbe(given2, c, topOf(given2, r))
+    : ends(given2, c, h) ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After) : probeOne(given2, r, h)
+}
+
+/**
+ * Orders the start of `r` after the probe of a container whose state on its assigned node is unknown.
+ * (spec/policy/actions/probes.mu:152)
+ */
+export function behindProbe(work: Work_, container: number, r: number): Work_ {
+  const h = itemAt(work.resources, container, '152:66').place
+  if (h !== null) {
+    if (!has(itemAt(work.resources, container, '153:26').probed, h)) {
+      return orderTasks(work, container, 'Monitor', r, 'Start', Bond$After)
+    }
+  }
+  {
+    return work
+  }
+}
+
+/**
+ * Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
+ * (spec/policy/actions/probes.mu:158)
+ */
+export function ends(work: Work_, c: number, h: number): boolean {
+  const container = itemAt(work.resources, c, '159:19')
+  const moves: boolean = given(
+    container.place,
+    it => it !== null ? container.role > stopped && !includes(container.active, it) : false,
+  )
+  return itemAt(work.hosts, h, '164:10').renewed ||
+    itemAt(work.hosts, h, '164:35').unclean ||
+    container.failed ||
+    container.next === stopped ||
+    moves
+}
+
+/**
+ * Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
+ * unless the resource or clone is already active. (spec/policy/actions/probes.mu:169)
+ */
+export function probeOne(given2: Work_, r: number, h: number): Work_ {
+  const made = act(given2, r, plain('Monitor'), h, false)
+  let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
+  if (itemAt(work.actions, made.action, '172:6').optional) {
+    const key = made.action
+    work = alter(work, {
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '172:43'), { optional: false }), '172:43'),
+    })
+  }
+  const top = topOf(work, r)
+  const toStart: number = itemAt(work.resources, top, '174:20').sort === 'Clone' ? top : r
+  const bonds = itemAt(work.actions, made.action, '176:8').runnable ||
+    size(itemAt(work.resources, toStart, '176:46').active) !== 0
+    ? Bond$After
+    : Bond$After$Blocks
+  work = order(
+    work,
+    Done$({ kind: 'Done', action: made.action }),
+    Any$({ kind: 'Any', resource: toStart, key: plain('Start') }),
+    bonds,
+  )
+  if (size(itemAt(work.resources, toStart, '178:6').active) === 0) {
+    return work
+  }
+  for (const a of those(work, toStart, plain('Reload'), null).items) {
+    work = tie(work, made.action, a, Bond$After)
+  }
+  return work
+}

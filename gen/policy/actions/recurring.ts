@@ -1,0 +1,250 @@
+// Written by `npm run gen` from spec/policy/actions/recurring.mu. Do not edit.
+
+import { alter, first, given, indices, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, maker, setOf } from '../../../src/core/value.ts'
+import { act, order, plain, recurring, those, tie } from '../../policy/actions/actions.ts'
+import type { Operation } from '../../policy/cib.ts'
+import {
+  type Bond,
+  type End,
+  type Task,
+  type Work_,
+  promoted,
+  started,
+  stopped,
+  unknown_,
+  unpromoted,
+} from '../../policy/state.ts'
+import { truth } from '../../policy/values.ts'
+
+/**
+ * Schedules and cancels the recurring monitors of a primitive. This implements "Monitoring Resources for Failure" in Pacemaker
+ * Explained, with the operation options `role` (including role=Stopped) and `enabled`.
+ */
+
+const file = 'spec/policy/actions/recurring.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+const Any$ = maker<End>('kind', 'resource', 'key')
+const Done$ = maker<End>('kind', 'action')
+
+const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
+const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+
+/** spec/policy/actions/recurring.mu:9 */
+export function enabled(o: Operation): boolean {
+  return truth(o.values, 'enabled', true)
+}
+
+/**
+ * The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
+ * (spec/policy/actions/recurring.mu:12)
+ */
+export function configured(work: Work_, r: number): List<Operation> {
+  const all = new List<Operation>(
+    itemAt(work.resources, r, '13:25').operations.items.filter(o => o.name === 'monitor' && o.interval > 0),
+  )
+  return new List<Operation>(
+    all.items.filter(
+      o2 => enabled(o2) && size(new List<Operation>(all.items.filter(p => p.interval === o2.interval))) === 1
+    ),
+  )
+}
+
+/**
+ * Turns the action of a recurring monitor on a node into a required cancellation.
+ * (spec/policy/actions/recurring.mu:18)
+ */
+export function cancelMonitor(given2: Work_, r: number, interval: number, h: number): Work_ {
+  const made = act(given2, r, recurring(interval), h, false)
+  let work: Work_ = made.work
+  const key = made.action
+  work = alter(work, {
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '21:3'), { task: 'Cancel' }), '21:3'),
+  })
+  return work
+}
+
+/** The action that `cancelMonitor` created. (spec/policy/actions/recurring.mu:26) */
+export function cancelled(work: Work_, r: number, interval: number, h: number): number {
+  return first(those(work, r, recurring(interval), h)) ?? 0
+}
+
+/**
+ * Schedules the monitors of a resource, unless it is blocked or in maintenance.
+ * (spec/policy/actions/recurring.mu:29)
+ */
+export function withRecurring(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '30:18')
+  const inMaintenance: boolean = given(
+    resource.place,
+    it => it !== null ? itemAt(work2.hosts, it, '32:16').maintenance : false,
+  )
+  if (resource.blocked || resource.maintenance) {
+    return work2
+  }
+  const runs = resource.place !== null && !inMaintenance && (resource.next !== stopped || !resource.managed)
+  if (runs && resource.role > resource.next) {
+    work2 = act(work2, r, plain('Start'), resource.place, true).work
+  }
+  for (const o of configured(work2, r).items) {
+    if (runs) {
+      work2 = whileActive(work2, r, o, resource.place ?? 0)
+    }
+    if (o.role === stopped && resource.unique) {
+      work2 = whileStopped(work2, r, o)
+    }
+  }
+  return work2
+}
+
+/**
+ * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
+ * every role but Promoted. One that is already running is optional. (spec/policy/actions/recurring.mu:49)
+ */
+export function whileActive(given2: Work_, r: number, o: Operation, h: number): Work_ {
+  if (o.role === stopped) {
+    return given2
+  }
+  const started = act(given2, r, plain('Start'), h, true)
+  let work: Work_ = started.work
+  const start = started.action
+  const known = those(work, r, recurring(o.interval), h)
+  const optional = itemAt(work.actions, start, '55:18').optional &&
+    size(known) !== 0 &&
+    !known.items.some(a => itemAt(work.actions, a, '55:82').anew)
+  const resource = itemAt(work.resources, r, '56:18')
+  const fits: boolean = (o.role === unknown_ ? resource.next !== promoted : resource.next === o.role) as boolean
+  if (!fits) {
+    return optional ? ended(work, r, o, h) : work
+  }
+  const made = act(work, r, recurring(o.interval), h, optional)
+  work = made.work
+  const host = itemAt(work.hosts, h, '61:14')
+  if (!itemAt(work.actions, start, '62:10').runnable || !host.online || host.unclean) {
+    const key = made.action
+    work = alter(work, {
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '63:5'), { runnable: false }), '63:5'),
+    })
+  }
+  if (!resource.managed) {
+    return work
+  }
+  work = order(
+    work,
+    Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+    Done$({ kind: 'Done', action: made.action }),
+    Bond$Implies$Blocks,
+  )
+  for (const a2 of those(work, r, plain('Reload'), null).items) {
+    work = order(
+      work,
+      Done$({ kind: 'Done', action: a2 }),
+      Done$({ kind: 'Done', action: made.action }),
+      Bond$Implies$Blocks,
+    )
+  }
+  if (resource.next === promoted) {
+    return order(
+      work,
+      Any$({ kind: 'Any', resource: r, key: plain('Promote') }),
+      Done$({ kind: 'Done', action: made.action }),
+      Bond$After$Blocks,
+    )
+  }
+  return resource.role === promoted
+    ? order(
+        work,
+        Any$({ kind: 'Any', resource: r, key: plain('Demote') }),
+        Done$({ kind: 'Done', action: made.action }),
+        Bond$After$Blocks,
+      )
+    : work
+}
+
+/** Cancels a monitor before the action that changes the role. (spec/policy/actions/recurring.mu:78) */
+export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ {
+  const work = cancelMonitor(given2, r, o.interval, h)
+  const a = cancelled(work, r, o.interval, h)
+  const resource = itemAt(work.resources, r, '81:18')
+  const before2: Task | null = (resource.role === promoted
+    ? 'Demote'
+    : resource.role !== started && resource.role !== unpromoted
+        ? null
+        : resource.next === promoted ? 'Promote' : resource.next === stopped ? 'Stop' : null) as Task | null
+  if (before2 !== null) return order(
+    work,
+    Done$({ kind: 'Done', action: a }),
+    Any$({ kind: 'Any', resource: r, key: plain(before2) }),
+    Bond$Blocks,
+  )
+  return work
+}
+
+/**
+ * Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
+ * (spec/policy/actions/recurring.mu:95)
+ */
+export function whileStopped(work: Work_, r: number, o: Operation): Work_ {
+  let work2: Work_ = work
+  for (const h of indices(work2.hosts).items) {
+    const known = those(work2, r, recurring(o.interval), h)
+    if (itemAt(work2.resources, r, '98:8').place === h) {
+      if (size(known) !== 0) {
+        work2 = cancelMonitor(work2, r, o.interval, h)
+        if (itemAt(work2.resources, r, '101:12').next === started ||
+          itemAt(work2.resources, r, '101:49').next === unpromoted) {
+          work2 = order(
+            work2,
+            Done$({ kind: 'Done', action: cancelled(work2, r, o.interval, h) }),
+            Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+            Bond$Blocks,
+          )
+        }
+      }
+    } else {
+      const made = act(work2, r, recurring(o.interval), h, size(known) !== 0)
+      work2 = behindStop(made.work, r, made.action, h)
+    }
+  }
+  return work2
+}
+
+/**
+ * Orders a role=Stopped monitor after the probe and the stop on its node.
+ * (spec/policy/actions/recurring.mu:113)
+ */
+export function behindStop(work: Work_, r: number, a: number, h: number): Work_ {
+  let work2: Work_ = work
+  const managed = itemAt(work2.resources, r, '114:17').managed
+  if (managed) {
+    for (const p of those(work2, r, plain('Monitor'), h).items) {
+      work2 = tie(work2, p, a, Bond$Blocks)
+    }
+  }
+  for (const s of those(work2, r, plain('Stop'), h).items) {
+    const stop = itemAt(work2.actions, s, '119:16')
+    if (!stop.optional && !managed) {
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '120:44'), { optional: true }), '120:44'),
+      })
+    }
+    if (!stop.runnable) {
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '121:28'), { runnable: false }), '121:28'),
+      })
+    }
+    if (managed) {
+      work2 = order(work2, Done$({ kind: 'Done', action: s }), Done$({ kind: 'Done', action: a }), Bond$Implies$Blocks)
+    }
+  }
+  if (!itemAt(work2.hosts, h, '124:10').online || itemAt(work2.hosts, h, '124:34').unclean) {
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '124:58'), { runnable: false }), '124:58'),
+    })
+  }
+  return work2
+}

@@ -1,0 +1,253 @@
+// Written by `npm run gen` from spec/policy/actions/remote-orderings.mu. Do not edit.
+
+import { alter, emptySet, indices, reverse, size, union } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { EnumShape } from '../../../src/core/shape.ts'
+import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import { order, plain, withAction } from '../../policy/actions/actions.ts'
+import type { Cause } from '../../policy/actions/causes.ts'
+import { type Bond, type End, type Work_, current, stopped } from '../../policy/state.ts'
+import { containerOf, lost } from '../../policy/unpack/remotes.ts'
+
+/**
+ * Orders the actions on remote and guest nodes after the start of the node's connection resource or before its stop, and fences
+ * remote nodes whose connection is unrecoverable. These are the implicit orderings of Pacemaker Remote.
+ */
+
+const file = 'spec/policy/actions/remote-orderings.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+/**
+ * The state of a connection in this transition: it stays up (`Holds`), must be started first (`Comes`), must be recovered first
+ * (`Renews`), stops cleanly (`Ends`), or is unrecoverable (`Breaks`).
+ * (spec/policy/actions/remote-orderings.mu:10)
+ */
+export type Contact = 'Holds' | 'Comes' | 'Renews' | 'Ends' | 'Breaks'
+
+export const ContactShape: EnumShape = {
+  kind: 'enum',
+  name: 'Contact',
+  cases: [
+    { name: 'Holds', fields: [] },
+    { name: 'Comes', fields: [] },
+    { name: 'Renews', fields: [] },
+    { name: 'Ends', fields: [] },
+    { name: 'Breaks', fields: [] },
+  ],
+}
+
+const Done$ = maker<End>('kind', 'action')
+const Any$ = maker<End>('kind', 'resource', 'key')
+const CutOffActive$ = maker<Cause>('kind')
+const CutOffUnprobed$ = maker<Cause>('kind')
+
+const Bond$After = setOf<Bond>(['After'])
+const Bond$OnlyOrder$Blocks = setOf<Bond>(['OnlyOrder', 'Blocks'])
+const Bond$OnlyOrder = setOf<Bond>(['OnlyOrder'])
+const Bond$Implies = setOf<Bond>(['Implies'])
+const Bond$Implied = setOf<Bond>(['Implied'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+
+/** Classifies the connection resource `r` of node `h`. (spec/policy/actions/remote-orderings.mu:13) */
+export function contact(work: Work_, r: number, h: number): Contact {
+  const resource = itemAt(work.resources, r, '14:18')
+  const currentNode = current(work, r)
+  const onUncleanNode: boolean = currentNode !== null ? itemAt(work.hosts, currentNode, '17:16').unclean : false
+  if (resource.next === stopped || resource.place === null) {
+    if (onUncleanNode) {
+      return 'Breaks'
+    }
+    if (!resource.failed) {
+      return 'Ends'
+    }
+    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '24:79').fenced
+    return awaitsReconnect && !itemAt(work.hosts, h, '25:39').shutdown ? 'Comes' : 'Breaks'
+  }
+  if (currentNode === null) {
+    return 'Comes'
+  }
+  if (currentNode !== null) {
+    if (onUncleanNode || !itemAt(work.hosts, currentNode, '29:40').online) {
+      return 'Renews'
+    }
+  }
+  {
+    return size(resource.active) > 1 && resource.migration !== null ? 'Renews' : 'Holds'
+  }
+}
+
+/**
+ * Whether `h` is a remote node whose connection is unrecoverable.
+ * (spec/policy/actions/remote-orderings.mu:35)
+ */
+export function cutOff(work: Work_, h: number): boolean {
+  const r = itemAt(work.hosts, h, '35:45').connection
+  if (r !== null) return itemAt(work.hosts, h, '36:14').reach === 'Remote' && contact(work, r, h) === 'Breaks'
+  return false
+}
+
+/**
+ * Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
+ * (spec/policy/actions/remote-orderings.mu:41)
+ */
+export function withContact(given2: Work_): Work_ {
+  if (!given2.hosts.items.some(host => host.connection !== null)) {
+    return given2
+  }
+  let work: Work_ = given2
+  for (const a of reverse(indices(given2.actions)).items) {
+    const action = itemAt(given2.actions, a, '45:18')
+    const r = action.resource
+    matched: {
+      if (r !== null) {
+        if (action.task === 'ClearFailures' && itemAt(given2.resources, r, '47:54').connects !== null) {
+          work = order(
+            work,
+            Done$({ kind: 'Done', action: a }),
+            Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+            Bond$After,
+          )
+          break matched
+        }
+      }
+      if (r !== null) {
+        if (!action.pseudo) {
+          const h = action.host
+          if (h !== null) {
+            const c = itemAt(work.hosts, h, '54:12').connection
+            if (c !== null) {
+              work = across(work, a, r, h, c)
+            } else {}
+          } else {}
+          break matched
+        }
+      }
+      {
+        // nothing crosses a connection
+        break matched
+      }
+    }
+  }
+  return work
+}
+
+/**
+ * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
+ * (spec/policy/actions/remote-orderings.mu:63)
+ */
+export function withMaintenance(given2: Work_): Work_ {
+  if (!given2.hosts.items.some(host => host.reach !== 'Member' && host.maintenance !== host.maintained)) {
+    return given2
+  }
+  const a = size(given2.actions)
+  let work: Work_ = withAction(given2, null, plain('Maintained'), null, false)
+  work = alter(work, {
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '69:3'), { pseudo: true }), '69:3'),
+  })
+  return work
+}
+
+/**
+ * Orders action `a` of resource `r` on the remote or guest node `h`.
+ * (spec/policy/actions/remote-orderings.mu:74)
+ */
+export function across(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
+  let work: Work_ = given2
+  if (itemAt(given2.actions, a, '76:6').task === 'Start') {
+    for (const b of itemAt(given2.acts, r, '78:14').items) {
+      if (itemAt(given2.actions, b, '79:10').task === 'Stop' && itemAt(given2.actions, b, '79:44').host !== h) {
+        work = order(
+          work,
+          Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
+          Done$({ kind: 'Done', action: b }),
+          Bond$After,
+        )
+      }
+    }
+  }
+  const c = containerOf(work, h)
+  if (c !== null) return inGuest(work, a, connection, c)
+  return onRemote(work, a, h, connection)
+}
+
+/**
+ * Orders an action after the start of a connection or container. An unrunnable start blocks it.
+ * (spec/policy/actions/remote-orderings.mu:91)
+ */
+export function behind(work: Work_, connection: number, a: number, bonds: SortedSet<Bond>): Work_ {
+  return order(
+    work,
+    Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
+    Done$({ kind: 'Done', action: a }),
+    union(Bond$OnlyOrder$Blocks, bonds),
+  )
+}
+
+/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:95) */
+export function ahead(work: Work_, a: number, connection: number, bonds: SortedSet<Bond>): Work_ {
+  return order(
+    work,
+    Done$({ kind: 'Done', action: a }),
+    Any$({ kind: 'Any', resource: connection, key: plain('Stop') }),
+    union(Bond$OnlyOrder, bonds),
+  )
+}
+
+/**
+ * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
+ * (spec/policy/actions/remote-orderings.mu:99)
+ */
+export function onRemote(given2: Work_, a: number, h: number, connection: number): Work_ {
+  const action = itemAt(given2.actions, a, '100:16')
+  const state2 = contact(given2, connection, h)
+  const ends = itemAt(given2.resources, connection, '102:14').next === stopped
+  if (action.key.interval > 0) {
+    return behind(given2, connection, a, Bond$Implies)
+  }
+  const it = action.task
+  if (it === 'Start') return behind(given2, connection, a, state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>())
+  if (it === 'Promote') return behind(given2, connection, a, state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>())
+  if (it === 'Demote') return state2 === 'Renews' || state2 === 'Comes'
+    ? behind(given2, connection, a, emptySet<Bond>())
+    : given2
+  return action.task === 'Stop' || action.task === 'MigrateTo' || action.task === 'MigrateFrom'
+    ? state2 === 'Breaks'
+        ? lost(given2, h, CutOffActive$({ kind: 'CutOffActive' }))
+        : state2 === 'Holds' || ends
+            ? ahead(given2, a, connection, Bond$Implied)
+            : behind(given2, connection, a, emptySet<Bond>())
+    : onceConnected(given2, a, h, connection, state2)
+}
+
+/**
+ * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
+ * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:119)
+ */
+export function onceConnected(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '120:37').task === 'Monitor'
+    ? lost(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
+    : given2
+  return current(work, connection) !== null && state2 === 'Ends'
+    ? ahead(work, a, connection, Bond$Blocks)
+    : behind(work, connection, a, emptySet<Bond>())
+}
+
+/**
+ * Orders an action on a guest node relative to its connection and container.
+ * (spec/policy/actions/remote-orderings.mu:127)
+ */
+export function inGuest(given2: Work_, a: number, connection: number, container: number): Work_ {
+  const task = itemAt(given2.actions, a, '128:14').task
+  if (itemAt(given2.actions, a, '129:6').key.interval > 0) {
+    return task === 'Monitor' ? behind(given2, connection, a, Bond$Implies) : given2
+  }
+  if (task === 'Start' || task === 'Promote') {
+    return behind(behind(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
+  }
+  if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
+    return itemAt(given2.resources, container, '137:15').failed
+      ? given2
+      : ahead(given2, a, connection, emptySet<Bond>())
+  }
+  return behind(given2, connection, a, emptySet<Bond>())
+}

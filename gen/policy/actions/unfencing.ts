@@ -1,0 +1,130 @@
+// Written by `npm run gen` from spec/policy/actions/unfencing.mu. Do not edit.
+
+import { alter, indices, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, maker, setOf } from '../../../src/core/value.ts'
+import { type Made, because, eventOn, order, plain, tie, withAction } from '../../policy/actions/actions.ts'
+import type { Cause } from '../../policy/actions/causes.ts'
+import type { Bond, End, Key, Work_ } from '../../policy/state.ts'
+import { mayFence } from '../../policy/unpack/remotes.ts'
+import { truth, word } from '../../policy/values.ts'
+
+/**
+ * Unfencing: with fabric fencing, a node's access to storage or the network must be restored before resources are probed or
+ * started there. This implements provides=unfencing and requires=unfencing ("Unfencing" in Pacemaker Explained).
+ */
+
+const file = 'spec/policy/actions/unfencing.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
+const Made$ = maker<Made>('work', 'action')
+const NeededFor$ = maker<Cause>('kind', 'action')
+const Any$ = maker<End>('kind', 'resource', 'key')
+const Done$ = maker<End>('kind', 'action')
+
+const Bond$Implied = setOf<Bond>(['Implied'])
+const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
+const Bond$ImpliesThere$SameNode = setOf<Bond>(['ImpliesThere', 'SameNode'])
+
+/** The key of an unfencing action: fencing with the action `on`. */
+export const letIn: Key = Key$({ task: 'Fence', interval: 0, about: null, moment: 'on' })
+
+/**
+ * Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
+ * (spec/policy/actions/unfencing.mu:14)
+ */
+export function unfence(work: Work_, h: number): Made {
+  const a = eventOn(work, letIn, h)
+  if (a !== null) return Made$({ work, action: a })
+  return Made$({
+    work: withAction(
+      work,
+      null,
+      letIn,
+      h,
+      !(truth(itemAt(work.hosts, h, '23:20').attributes, '#device-changed', false) && mayFence(work, h)),
+    ),
+    action: size(work.actions),
+  })
+}
+
+/**
+ * Requires the unfencing of a node, if it is online, clean and not shutting down.
+ * (spec/policy/actions/unfencing.mu:30)
+ */
+export function unfenced(given2: Work_, h: number, cause: Cause): Work_ {
+  const host = itemAt(given2.hosts, h, '31:14')
+  if (!given2.options.unfencing || !host.online || host.unclean || host.shutdown) {
+    return given2
+  }
+  const made = unfence(given2, h)
+  let work: Work_ = because(made, itemAt(made.work.actions, made.action, '36:28').reason ?? cause)
+  if (mayFence(work, h)) {
+    const key = made.action
+    work = alter(work, {
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '37:26'), { optional: false }), '37:26'),
+    })
+  }
+  return work
+}
+
+/**
+ * Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
+ * (spec/policy/actions/unfencing.mu:42)
+ */
+export function afterUnfencing(given2: Work_, r: number, a: number, bond: Bond): Work_ {
+  if (!given2.options.unfencing || itemAt(given2.actions, a, '43:37').host === null) {
+    return given2
+  }
+  if (!itemAt(given2.resources, r, '44:10').device && !itemAt(given2.resources, r, '44:44').needsUnfencing) {
+    return given2
+  }
+  const h = itemAt(given2.actions, a, '45:11').host ?? 0
+  const made = unfence(given2, h)
+  const work = tie(made.work, made.action, a, setOf<Bond>([bond]))
+  return word(itemAt(work.hosts, h, '48:18').attributes, '#node-unfenced', '0') === '0'
+    ? unfenced(work, h, NeededFor$({ kind: 'NeededFor', action: a }))
+    : work
+}
+
+/**
+ * Orders a stop before the unfencing of its node, with the flag `Implied`.
+ * (spec/policy/actions/unfencing.mu:52)
+ */
+export function beforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {
+  if (!itemAt(work.resources, r, '53:10').needsUnfencing) {
+    return work
+  }
+  const made = unfence(work, h)
+  return tie(made.work, stop, made.action, Bond$Implied)
+}
+
+/**
+ * Orders a resource's stop before, and its start after, the unfencing of each allowed node. Unfencing a node therefore restarts
+ * the resource there. (spec/policy/actions/unfencing.mu:60)
+ */
+export function aroundUnfencing(given2: Work_, r: number): Work_ {
+  if (!itemAt(given2.resources, r, '61:10').needsUnfencing) {
+    return given2
+  }
+  let work: Work_ = given2
+  for (const h2 of indices(given2.hosts).items.filter(
+    h => itemAt(itemAt(given2.resources, r, '63:51').scores, h, '63:51') !== null
+  )) {
+    const made = unfence(work, h2)
+    work = order(
+      made.work,
+      Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
+      Done$({ kind: 'Done', action: made.action }),
+      Bond$After$SameNode,
+    )
+    work = order(
+      work,
+      Done$({ kind: 'Done', action: made.action }),
+      Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+      Bond$ImpliesThere$SameNode,
+    )
+  }
+  return work
+}

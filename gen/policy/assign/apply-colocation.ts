@@ -1,0 +1,393 @@
+// Written by `npm run gen` from spec/policy/assign/apply-colocation.mu. Do not edit.
+
+import { abs, alter, first, get, given, indices, last, negate, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import { anyBlocked, compatible, instanceAt, put_ } from '../../policy/assign/assignment.ts'
+import { replaced } from '../../policy/assign/node-scores.ts'
+import { like } from '../../policy/constraints/colocations.ts'
+import { infinity, onlyOn, plus } from '../../policy/scores.ts'
+import {
+  type Pull,
+  WorkShape,
+  type Work_,
+  available,
+  nextOf,
+  placeOf,
+  promoted,
+  unknown_,
+  unpromoted,
+} from '../../policy/state.ts'
+import { actor, containers, seat } from '../../policy/unpack/replicas.ts'
+import { colocated, interleaved, perNode } from '../../policy/unpack/resources.ts'
+
+/**
+ * Applies a colocation (`Pull`) to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
+ * an assigned instance of a promotable clone, its promotion priority. This implements "Placing Resources Relative to other
+ * Resources" in Pacemaker Explained, with roles and `interleave`.
+ */
+
+const file = 'spec/policy/assign/apply-colocation.mu'
+const { itemAt, nested, replaceAt, round } = partialOps(file)
+
+/** `delta` is the change in the dependent's promotion priority. (spec/policy/assign/apply-colocation.mu:14) */
+export type Applied = Rec & { readonly work: Work_; readonly delta: number }
+
+export const AppliedShape: RecordShape = {
+  kind: 'record',
+  name: 'Applied',
+  tag: false,
+  fields: [{ name: 'work', shape: WorkShape }, { name: 'delta', shape: { kind: 'int' } }],
+}
+
+const Applied$ = maker<Applied>('work', 'delta')
+
+/**
+ * Applies a colocation according to the variant of the dependent. A colocated group is represented by its first member.
+ * (spec/policy/assign/apply-colocation.mu:17)
+ */
+export function follow(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+  return nested(
+    () => {
+      const resource = itemAt(given2.resources, dependent, '18:18')
+      if (resource.sort !== 'Group') {
+        return meet(given2, dependent, primary, c)
+      }
+      if (!colocated(given2, dependent)) {
+        return Applied$({ work: given2, delta: 0 })
+      }
+      const first2 = follow(given2, itemAt(resource.members, 0, '21:29'), primary, c)
+      if (first2.delta === 0) {
+        return first2
+      }
+      let work: Work_ = first2.work
+      work = alter(work, {
+        resources: replaceAt(
+          work.resources,
+          dependent,
+          alter(itemAt(work.resources, dependent, '24:3'), {
+            priority: plus(first2.delta, itemAt(work.resources, dependent, '24:59').priority),
+          }),
+          '24:3',
+        ),
+      })
+      return Applied$({ work, delta: first2.delta })
+    },
+    '17:1',
+  )
+}
+
+/**
+ * Applies a colocation according to the variant of the primary. A group is represented by its last member if the score is
+ * INFINITY, so that all members must be able to run, and otherwise by its first.
+ * (spec/policy/assign/apply-colocation.mu:30)
+ */
+export function meet(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+  return nested(
+    () => {
+      const other = itemAt(given2.resources, primary, '31:15')
+      if (!other.assigned) {
+        return Applied$({ work: given2, delta: 0 })
+      }
+      const it = other.sort
+      if (it === 'Primitive') return meetOne(given2, dependent, primary, c)
+      if (it === 'Group') return colocated(given2, primary)
+        ? meet(
+            given2,
+            dependent,
+            c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '37:101'),
+            c,
+          )
+        : Applied$({ work: given2, delta: 0 })
+      if (it === 'Clone') return meetClone(given2, dependent, primary, c)
+      return meetBundle(given2, dependent, primary, c)
+    },
+    '30:1',
+  )
+}
+
+/** Applies a colocation with a primitive, if the roles match. (spec/policy/assign/apply-colocation.mu:45) */
+export function meetOne(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+  const resource = itemAt(given2.resources, dependent, '46:18')
+  const own = itemAt(given2.resources, actor(given2, dependent), '47:13')
+  const byRole = c.dependentRole >= unpromoted && own.promotable && own.parent !== null
+  if (byRole && own.assigned) {
+    return promotes(given2, dependent, primary, c)
+  }
+  const fits = (c.dependentRole === unknown_ || c.dependentRole === own.next) &&
+    (c.primaryRole === unknown_ || c.primaryRole === itemAt(given2.resources, actor(given2, primary), '52:57').next)
+  if (resource.assigned || !fits) {
+    return Applied$({ work: given2, delta: 0 })
+  }
+  return Applied$({ work: places(given2, dependent, itemAt(given2.resources, primary, '54:49').place, c), delta: 0 })
+}
+
+/**
+ * Updates the dependent's scores for a primary that is assigned to `place`. An optional colocation is skipped if it would leave
+ * no allowed node. (spec/policy/assign/apply-colocation.mu:59)
+ */
+export function places(given2: Work_, r: number, place: number | null, c: Pull): Work_ {
+  if (place === null && c.score < 0) {
+    return given2
+  }
+  const before2 = itemAt(given2.resources, r, '61:16').scores
+  const after = new List<number | null>(
+    indices(before2).items.map(
+      h => given(itemAt(before2, h, '63:11'), it => it === null ? null : beside(given2, it, h, place, c))
+    ),
+  )
+  if (abs(c.score) < infinity &&
+    !indices(after).items.some(
+      h2 => available(itemAt(given2.hosts, h2, '69:68')) && (itemAt(after, h2, '69:88') ?? -1) >= 0
+    )) {
+    return given2
+  }
+  return replaced(given2, r, after, c.name)
+}
+
+/**
+ * The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
+ * the primary has no node, the score is subtracted everywhere. (spec/policy/assign/apply-colocation.mu:77)
+ */
+export function beside(work: Work_, score: number, h: number, place: number | null, c: Pull): number {
+  if (place === null) return plus(negate(c.score), score)
+  return h === place && c.attribute === '#uname' ||
+    c.attribute !== '#uname' && like(itemAt(work.hosts, h, '80:79'), itemAt(work.hosts, place, '80:94'), c.attribute)
+    ? c.score < infinity ? plus(c.score, score) : score
+    : c.score >= infinity ? negate(infinity) : score
+}
+
+/**
+ * Applies a colocation to the promotion priority of an assigned instance.
+ * (spec/policy/assign/apply-colocation.mu:87)
+ */
+export function promotes(given2: Work_, r: number, primary: number, c: Pull): Applied {
+  const resource = itemAt(given2.resources, r, '88:18')
+  const other = itemAt(given2.resources, primary, '89:15')
+  const wrongRole = other.place !== null &&
+    c.primaryRole !== unknown_ &&
+    c.primaryRole !== itemAt(given2.resources, actor(given2, primary), '91:75').next
+  if (resource.place === null || wrongRole) {
+    return Applied$({ work: given2, delta: 0 })
+  }
+  const there = seat(given2, resource.place) ?? -1
+  const colocatedHere: boolean = given(
+    seat(given2, other.place),
+    it =>
+      it !== null
+        ? it === there ||
+            c.attribute !== '#uname' &&
+              there >= 0 &&
+              like(itemAt(given2.hosts, it, '96:69'), itemAt(given2.hosts, there, '96:85'), c.attribute)
+        : false,
+  )
+  const delta: number = colocatedHere
+    ? c.dependentRole === unpromoted ? negate(c.score) : c.score
+    : c.score >= infinity && c.dependentRole === promoted ? negate(infinity) : 0
+  let work: Work_ = given2
+  work = alter(work, {
+    resources: replaceAt(
+      work.resources,
+      r,
+      alter(itemAt(work.resources, r, '104:3'), { priority: plus(delta, resource.priority) }),
+      '104:3',
+    ),
+  })
+  return Applied$({ work, delta })
+}
+
+/**
+ * Applies a colocation with a clone: with the instances in a role, with one interleaved instance, or with all instances.
+ * (spec/policy/assign/apply-colocation.mu:109)
+ */
+export function meetClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
+  return nested(
+    () => {
+      const resource = itemAt(given2.resources, r, '110:18')
+      if (itemAt(given2.resources, clone, '111:6').promotable && c.primaryRole !== unknown_) {
+        if (!resource.assigned) {
+          return Applied$({ work: besideRole(given2, r, clone, c), delta: 0 })
+        }
+        if (c.dependentRole === promoted) {
+          return promotesWith(given2, r, clone, c)
+        }
+      }
+      if (interleaves(given2, c)) {
+        const i = compatible(given2, r, clone, unknown_, false)
+        if (i !== null) return follow(given2, r, i, c)
+        return Applied$({ work: c.score >= infinity ? put_(given2, r, null, true, true) : given2, delta: 0 })
+      }
+      if (c.score >= infinity) {
+        const near = setOf<number | null>(
+          itemAt(given2.resources, clone, '122:45').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
+            i2 => placeOf(given2, i2)
+          ),
+        )
+        return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
+      }
+      let all: Applied = Applied$({ work: given2, delta: 0 })
+      for (const i3 of itemAt(given2.resources, clone, '126:12').members.items) {
+        const one = meet(all.work, r, i3, c)
+        all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
+      }
+      return all
+    },
+    '109:1',
+  )
+}
+
+/**
+ * Applies a colocation with a bundle, which is located where its containers are.
+ * (spec/policy/assign/apply-colocation.mu:134)
+ */
+export function meetBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
+  return nested(
+    () => {
+      const dependent = itemAt(given2.resources, c.dependent, '135:19').sort
+      if (dependent === 'Clone' || dependent === 'Bundle') {
+        const i = compatible(given2, r, bundle, unknown_, false)
+        if (i !== null) return follow(given2, r, i, c)
+        return Applied$({ work: c.score >= infinity ? put_(given2, r, null, true, true) : given2, delta: 0 })
+      }
+      if (c.score < infinity) {
+        let all: Applied = Applied$({ work: given2, delta: 0 })
+        for (const i2 of containers(given2, bundle).items) {
+          const one = meet(all.work, r, i2, c)
+          all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
+        }
+        return all
+      }
+      const near = setOf<number | null>(
+        containers(given2, bundle).items.filter(
+          i3 => !itemAt(given2.resources, i3, '153:15').blocked &&
+            (c.primaryRole !== promoted || itemAt(given2.resources, actor(given2, i3), '154:41').next === promoted)
+        ).map(i3 => itemAt(given2.resources, i3, '151:5').place),
+      )
+      return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
+    },
+    '134:1',
+  )
+}
+
+/** Bans a resource from all nodes except `near`. (spec/policy/assign/apply-colocation.mu:160) */
+export function onlyNear(work: Work_, r: number, near: SortedSet<number | null>, c: Pull): Work_ {
+  return replaced(work, r, onlyOn(itemAt(work.resources, r, '161:28').scores, near), c.name)
+}
+
+/**
+ * Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
+ * (spec/policy/assign/apply-colocation.mu:164)
+ */
+export function interleaves(work: Work_, c: Pull): boolean {
+  return (itemAt(work.resources, c.dependent, '165:4').sort === 'Clone' ||
+    itemAt(work.resources, c.dependent, '165:49').sort === 'Bundle') &&
+    interleaved(work, c.dependent) &&
+    perNode(work, c.dependent) === perNode(work, c.primary)
+}
+
+/**
+ * Updates the scores of an unassigned dependent from the instances that will have the primary's role.
+ * (spec/policy/assign/apply-colocation.mu:170)
+ */
+export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Work_ {
+  const instances = new List<number>(
+    itemAt(given2.resources, clone, '173:14').members.items.filter(
+      i => placeOf(given2, i) !== null && nextOf(given2, i) === c.primaryRole
+    ),
+  )
+  let scores: List<number | null> = itemAt(given2.resources, r, '176:16').scores
+  if (c.score < infinity) {
+    for (const i2 of instances.items) {
+      const p = placeOf(given2, i2)
+      scores = new List<number | null>(
+        indices(scores).items.map(
+          h => given(
+            itemAt(scores, h, '181:15'),
+            it =>
+              it !== null && (p === h ||
+                c.attribute !== '#uname' &&
+                  like(itemAt(given2.hosts, h, '183:49'), itemAt(given2.hosts, p ?? 0, '183:65'), c.attribute))
+                ? plus(it, c.score)
+                : itemAt(scores, h, '185:16'),
+          )
+        ),
+      )
+    }
+  } else if (c.dependentRole !== promoted || c.primaryRole !== promoted) {
+    const near = mapOf<number, number>(
+      instances.items.map(i3 => [placeOf(given2, i3) ?? -1, scoreThere(given2, i3)] as const),
+    )
+    scores = new List<number | null>(
+      indices(scores).items.map(
+        h2 => given(
+          itemAt(scores, h2, '193:13'),
+          it2 => it2 === null ? null : given(get(near, h2), it3 => it3 !== null ? plus(it2, it3) : negate(infinity)),
+        )
+      ),
+    )
+  }
+  return replaced(given2, r, scores, c.name)
+}
+
+/**
+ * The score of an instance, or of its first member, on its assigned node.
+ * (spec/policy/assign/apply-colocation.mu:210)
+ */
+export function scoreThere(work: Work_, i: number): number {
+  let r: number = i
+  for (let turn = 0; size(itemAt(work.resources, r, '212:9').members) !== 0; turn++) {
+    round(turn, 10, '212:3')
+    r = itemAt(itemAt(work.resources, r, '212:57').members, 0, '212:57')
+  }
+  const h = itemAt(work.resources, r, '213:16').place
+  if (h !== null) return itemAt(itemAt(work.resources, r, '214:16').scores, h, '214:16') ?? 0
+  return 0
+}
+
+/**
+ * Adds the colocation's score to the promotion priority of `r` if it has a partner instance. Without one, a mandatory colocation
+ * prevents its promotion. (spec/policy/assign/apply-colocation.mu:221)
+ */
+export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): Applied {
+  const other = partner(given2, r, clone, c.primaryRole, c.attribute)
+  if (other === null && c.score < infinity) {
+    return Applied$({ work: given2, delta: 0 })
+  }
+  const delta: number = other === null ? negate(infinity) : c.score
+  let work: Work_ = given2
+  work = alter(work, {
+    resources: replaceAt(
+      work.resources,
+      r,
+      alter(itemAt(work.resources, r, '226:3'), {
+        priority: other === null ? delta : plus(itemAt(work.resources, r, '226:71').priority, delta),
+      }),
+      '226:3',
+    ),
+  })
+  return Applied$({ work, delta })
+}
+
+/**
+ * The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
+ * (spec/policy/assign/apply-colocation.mu:231)
+ */
+export function partner(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
+  const p = placeOf(work, r)
+  if (p !== null) {
+    if (attribute !== '#uname') {
+      return first(
+        new List<number>(
+          indices(work.hosts).items.filter(
+            h => like(itemAt(work.hosts, h, '237:20'), itemAt(work.hosts, p, '237:35'), attribute) &&
+              instanceAt(work, clone, h, role, false) !== null
+          ).map(h => instanceAt(work, clone, h, role, false) ?? r),
+        ),
+      )
+    }
+  }
+  {
+    return compatible(work, r, clone, role, false)
+  }
+}

@@ -1,0 +1,299 @@
+// Written by `npm run gen` from spec/policy/assign/assignment.mu. Do not edit.
+
+import {
+  alter,
+  emptySet,
+  first,
+  get,
+  given,
+  indices,
+  keysOf,
+  negate,
+  pairs,
+  put,
+  size,
+  sortBy,
+  toSet,
+  union,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedSet } from '../../../src/core/value.ts'
+import { infinity } from '../../policy/scores.ts'
+import { type Host, type Work_, available, nextOf, placeOf, roleOf, stopped, unknown_ } from '../../policy/state.ts'
+import { instancesIn, seat } from '../../policy/unpack/replicas.ts'
+
+/**
+ * Records and undoes the assignment of a resource to a node, with its use of capacity. It also finds the clone instance that
+ * shares a node with another resource, as `interleave` needs, and sorts nodes as placement-strategy prescribes.
+ */
+
+const file = 'spec/policy/assign/assignment.mu'
+const { int, itemAt, nested, replaceAt } = partialOps(file)
+
+/**
+ * Assigns a primitive, or all primitives of a resource, to a node. Unless `forced`, the node must be available (or a guest) and
+ * have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
+ * (spec/policy/assign/assignment.mu:10)
+ */
+export function put_(work: Work_, r: number, host: number | null, forced: boolean, stopIfUnassigned: boolean): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      if (size(itemAt(work2.resources, r, '11:6').members) !== 0) {
+        for (const m of itemAt(work2.resources, r, '12:14').members.items) {
+          work2 = put_(work2, m, host, forced, stopIfUnassigned)
+        }
+        return work2
+      }
+      const fits: boolean = host !== null
+        ? forced ||
+            (available(itemAt(work2.hosts, host, '17:28')) || itemAt(work2.hosts, host, '17:46').reach === 'Guest') &&
+              (itemAt(itemAt(work2.resources, r, '17:80').scores, host, '17:80') ?? -1) >= 0
+        : true
+      work2 = taken(work2, r)
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '21:3'), { assigned: true }), '21:3'),
+      })
+      work2 = host !== null && fits ? loaded(work2, r, host) : stopIfUnassigned ? ending(work2, r) : work2
+      return work2
+    },
+    '10:1',
+  )
+}
+
+/**
+ * Records an assignment, and subtracts the resource's utilization from the node's capacity.
+ * (spec/policy/assign/assignment.mu:29)
+ */
+export function loaded(work: Work_, r: number, h: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:3'), { place: h }), '30:3'),
+  })
+  work2 = alter(work2, {
+    hosts: replaceAt(
+      work2.hosts,
+      h,
+      alter(itemAt(work2.hosts, h, '31:3'), { load: int(itemAt(work2.hosts, h, '31:25').load + 1, '31:25') }),
+      '31:3',
+    ),
+  })
+  for (const [attribute, amount] of pairs(itemAt(work2.resources, r, '32:28').uses)) {
+    work2 = alter(work2, {
+      hosts: replaceAt(
+        work2.hosts,
+        h,
+        alter(itemAt(work2.hosts, h, '33:5'), {
+          free: put(
+            itemAt(work2.hosts, h, '33:5').free,
+            attribute,
+            given(
+              get(itemAt(work2.hosts, h, '33:48').free, attribute),
+              it => it !== null ? int(it - amount, '34:21') : 0,
+            ),
+          ),
+        }),
+        '33:5',
+      ),
+    })
+  }
+  return work2
+}
+
+/**
+ * Sets the next role to Stopped. Existing stops become required, and starts and recurring actions unrunnable.
+ * (spec/policy/assign/assignment.mu:41)
+ */
+export function ending(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { next: stopped }), '42:3'),
+  })
+  for (const a of itemAt(work2.acts, r, '43:12').items) {
+    const action = itemAt(work2.actions, a, '44:18')
+    if (action.task === 'Stop') {
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '46:7'), { optional: false }), '46:7'),
+      })
+    } else if (action.task === 'Start' || action.key.interval > 0) {
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '48:7'), { runnable: false }), '48:7'),
+      })
+    }
+  }
+  return work2
+}
+
+/** Undoes the assignment of a resource and its members. (spec/policy/assign/assignment.mu:54) */
+export function taken(work: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      for (const m of itemAt(work2.resources, r, '55:12').members.items) {
+        work2 = taken(work2, m)
+      }
+      const h = itemAt(work2.resources, r, '56:6').place
+      if (h !== null) {
+        work2 = alter(work2, {
+          hosts: replaceAt(
+            work2.hosts,
+            h,
+            alter(itemAt(work2.hosts, h, '57:5'), { load: int(itemAt(work2.hosts, h, '57:27').load - 1, '57:27') }),
+            '57:5',
+          ),
+        })
+        for (const [attribute, amount] of pairs(itemAt(work2.resources, r, '58:30').uses)) {
+          work2 = alter(work2, {
+            hosts: replaceAt(
+              work2.hosts,
+              h,
+              alter(itemAt(work2.hosts, h, '59:7'), {
+                free: put(
+                  itemAt(work2.hosts, h, '59:7').free,
+                  attribute,
+                  int((get(itemAt(work2.hosts, h, '59:45').free, attribute) ?? 0) + amount, '59:40'),
+                ),
+              }),
+              '59:7',
+            ),
+          })
+        }
+      } else {}
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '62:3'), { place: null }), '62:3'),
+      })
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '63:3'), { assigned: false }),
+          '63:3',
+        ),
+      })
+      return work2
+    },
+    '54:1',
+  )
+}
+
+/** spec/policy/assign/assignment.mu:68 */
+export function anyBlocked(work: Work_, r: number): boolean {
+  return nested(
+    () => {
+      return itemAt(work.resources, r, '69:3').blocked ||
+        itemAt(work.resources, r, '69:44').members.items.some(m => anyBlocked(work, m))
+    },
+    '68:1',
+  )
+}
+
+/**
+ * The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node.
+ * (spec/policy/assign/assignment.mu:72)
+ */
+export function wholePlace(work: Work_, r: number, useCurrent: boolean): number | null {
+  return useCurrent ? placeNow(work, r) : placeOf(work, r)
+}
+
+/** spec/policy/assign/assignment.mu:74 */
+export function placeNow(work: Work_, r: number): number | null {
+  const all = activeOn(work, r)
+  return size(all) === 1 ? first(all) : null
+}
+
+/** spec/policy/assign/assignment.mu:79 */
+export function activeOn(work: Work_, r: number): SortedSet<number> {
+  return nested(
+    () => {
+      let all: SortedSet<number> = size(itemAt(work.resources, r, '80:26').members) === 0
+        ? toSet(itemAt(work.resources, r, '80:69').active)
+        : emptySet<number>()
+      for (const m of itemAt(work.resources, r, '81:12').members.items) {
+        all = union(all, activeOn(work, m))
+      }
+      return all
+    },
+    '79:1',
+  )
+}
+
+/**
+ * The instance of a clone or bundle that shares a node with `r`. If `r` has no single node, its allowed nodes are tried, best
+ * first. `useCurrent` selects current nodes and roles instead of assigned ones.
+ * (spec/policy/assign/assignment.mu:87)
+ */
+export function compatible(work: Work_, r: number, clone: number, role: number, useCurrent: boolean): number | null {
+  const isBundle = itemAt(work.resources, clone, '89:18').sort === 'Bundle'
+  const place: number | null = (isBundle
+    ? seat(work, wholePlace(work, r, useCurrent))
+    : wholePlace(work, r, useCurrent)) as number | null
+  if (place !== null) {
+    return instanceAt(work, clone, place ?? 0, role, useCurrent)
+  }
+  const scores = itemAt(work.resources, r, '92:16').scores
+  let found: number | null = null as number | null
+  for (const h of ranked(work, scores).items) {
+    if (found === null) {
+      found = instanceAt(work, clone, (isBundle ? seat(work, h) : null) ?? h, role, useCurrent)
+    }
+  }
+  return found
+}
+
+/**
+ * The first unblocked instance on node `h` that has the role; `unknown` matches any role.
+ * (spec/policy/assign/assignment.mu:103)
+ */
+export function instanceAt(work: Work_, clone: number, h: number, role: number, useCurrent: boolean): number | null {
+  return first(
+    new List<number>(
+      instancesIn(work, clone).items.filter(
+        i => (role === unknown_ || role === (useCurrent ? roleOf(work, i) : nextOf(work, i))) &&
+          !anyBlocked(work, i) &&
+          wholePlace(work, i, useCurrent) === h
+      ),
+    ),
+  )
+}
+
+/** The allowed nodes, best first. (spec/policy/assign/assignment.mu:115) */
+export function ranked(work: Work_, scores: List<number | null>): List<number> {
+  return new List<number>(
+    sortBy(
+      indices(scores).items.filter(h => itemAt(scores, h, '119:11') !== null),
+      h => [
+        available(itemAt(work.hosts, h, '120:21')) ? negate(itemAt(scores, h, '120:43') ?? 0) : infinity,
+        crowd(work, h),
+        itemAt(work.hosts, h, '120:90').name,
+      ],
+    ),
+  )
+}
+
+/**
+ * The sort key for nodes with equal scores: more free capacity first (balanced only), then fewer resources (except minimal).
+ * (spec/policy/assign/assignment.mu:124)
+ */
+export function crowd(work: Work_, h: number): List<number> {
+  const it = work.options.placement
+  if (it === 'Minimal') return List.of<number>()
+  if (it === 'Balanced') return List.of<number>(
+    size(new List<Host>(work.hosts.items.filter(o => roomier(o, itemAt(work.hosts, h, '126:61'))))),
+    itemAt(work.hosts, h, '126:79').load,
+  )
+  return List.of<number>(itemAt(work.hosts, h, '127:9').load)
+}
+
+/**
+ * Whether `one` has more free capacity than `other`, by a majority of the utilization attributes in which they differ.
+ * (spec/policy/assign/assignment.mu:131)
+ */
+export function roomier(one: Host, other: Host): boolean {
+  let more: number = 0
+  for (const attribute of union(keysOf(one.free), keysOf(other.free)).items) {
+    const a = get(one.free, attribute) ?? 0
+    const b = get(other.free, attribute) ?? 0
+    more = a > b ? int(more + 1, '136:27') : a < b ? int(more - 1, '136:55') : more
+  }
+  return more > 0
+}

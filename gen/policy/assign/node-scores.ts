@@ -1,0 +1,151 @@
+// Written by `npm run gen` from spec/policy/assign/node-scores.mu. Do not edit.
+
+import { abs, alter, append, concat, indices, negate } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, maker, same } from '../../../src/core/value.ts'
+import { infinity, plus } from '../../policy/scores.ts'
+import type { Reason, Shift, Work_ } from '../../policy/state.ts'
+
+/**
+ * Changes the node scores of resources, and logs each change with a reason so that a placement can be explained. Scores add up
+ * as "Scores" in Pacemaker Explained describes; -INFINITY is a ban.
+ */
+
+const file = 'spec/policy/assign/node-scores.mu'
+const { int, itemAt, nested, replaceAt } = partialOps(file)
+
+const Reason$ = maker<Reason>('resource', 'host', 'score', 'because')
+const OnOne$ = maker<Shift>('kind', 'reason')
+const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
+
+/**
+ * Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
+ * assigned node. (spec/policy/assign/node-scores.mu:9)
+ */
+export function prefer(work: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
+  let work2: Work_ = work
+  work2 = preferAll(work2, r, host, amount, because)
+  if (host === null && amount <= negate(infinity)) {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '11:45'), { place: null }), '11:45'),
+    })
+  }
+  return work2
+}
+
+/** spec/policy/assign/node-scores.mu:14 */
+export function preferAll(work: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      for (const m of itemAt(work2.resources, r, '15:12').members.items) {
+        work2 = preferAll(work2, m, host, amount, because)
+      }
+      for (const h of (host === null ? indices(work2.hosts) : List.of<number>(host ?? 0)).items) {
+        work2 = preferOne(work2, r, h, amount, because)
+      }
+      return work2
+    },
+    '14:1',
+  )
+}
+
+/**
+ * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
+ * or a cluster node that is offline or shutting down. (spec/policy/assign/node-scores.mu:23)
+ */
+export function preferOne(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
+  let work2: Work_ = work
+  const before2 = itemAt(itemAt(work2.resources, r, '24:16').scores, h, '24:16')
+  const host = itemAt(work2.hosts, h, '25:14')
+  const usual: number = host.closed
+    ? negate(infinity)
+    : host.reach !== 'Member' || host.online && !host.shutdown ? 0 : negate(infinity)
+  const after = plus(before2 ?? usual, amount)
+  if (before2 !== after) {
+    work2 = alter(work2, {
+      resources: replaceAt(
+        work2.resources,
+        r,
+        alter(itemAt(work2.resources, r, '31:30'), {
+          scores: replaceAt(itemAt(work2.resources, r, '31:30').scores, h, after, '31:30'),
+        }),
+        '31:30',
+      ),
+    })
+  }
+  if (amount !== 0) {
+    work2 = alter(work2, {
+      shifts: append(
+        work2.shifts,
+        OnOne$({ kind: 'OnOne', reason: Reason$({ resource: r, host: h, score: amount, because }) }),
+      ),
+    })
+  }
+  return work2
+}
+
+/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/assign/node-scores.mu:38) */
+export function forbid(work: Work_, r: number, because: string): Work_ {
+  return replaced(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
+}
+
+/** Replaces all scores of a resource. (spec/policy/assign/node-scores.mu:41) */
+export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
+  const old = itemAt(given2.resources, r, '42:13').scores
+  if (same(old, scores)) {
+    return given2
+  }
+  let work: Work_ = alter(given2, {
+    shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
+  })
+  work = alter(work, {
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '45:3'), { scores }), '45:3'),
+  })
+  return work
+}
+
+/** All logged contributions to a resource's scores, in order. (spec/policy/assign/node-scores.mu:50) */
+export function reasonsOf(work: Work_, r: number): List<Reason> {
+  let all: List<Reason> = List.of<Reason>()
+  for (const shift of work.shifts.items) {
+    matched: {
+      if (shift.kind === 'OnOne') {
+        const { reason } = shift
+        if (reason.resource === r) {
+          all = append(all, reason)
+          break matched
+        }
+      }
+      if (shift.kind === 'OnAll') {
+        const { resource: owner, old, new: scores, because } = shift
+        if (owner === r) {
+          all = concat(
+            all,
+            new List<Reason>(
+              indices(old).items.filter(h => itemAt(old, h, '60:19') !== itemAt(scores, h, '60:29')).map(
+                h => Reason$({
+                  resource: r,
+                  host: h,
+                  score: gain(itemAt(old, h, '58:54') ?? 0, itemAt(scores, h, '58:67') ?? 0),
+                  because,
+                })
+              ),
+            ),
+          )
+          break matched
+        }
+      }
+      {
+        // it is about another one
+        break matched
+      }
+    }
+  }
+  return all
+}
+
+/** The contribution that changed a score from `old` to `score`. (spec/policy/assign/node-scores.mu:69) */
+export function gain(old: number, score: number): number {
+  return abs(score) >= infinity ? score : int(score - old, '69:80')
+}

@@ -1,0 +1,211 @@
+// Written by `npm run gen` from spec/policy/assign/utilization.mu. Do not edit.
+
+import {
+  emptyMap,
+  emptySet,
+  first,
+  get,
+  has,
+  indices,
+  negate,
+  pairs,
+  put,
+  size,
+  take,
+  union,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import { roomier } from '../../policy/assign/assignment.ts'
+import { prefer } from '../../policy/assign/node-scores.ts'
+import { followersOf, wishesOf } from '../../policy/constraints/colocations.ts'
+import { infinity } from '../../policy/scores.ts'
+import { type Pull, WorkShape, type Work_, available, unknown_ } from '../../policy/state.ts'
+import { containers } from '../../policy/unpack/replicas.ts'
+import { colocated } from '../../policy/unpack/resources.ts'
+
+/**
+ * Bans resources from nodes without enough free capacity. This implements utilization attributes ("Utilization and Placement
+ * Strategy" in Pacemaker Explained), which count only under a non-default placement-strategy.
+ */
+
+const file = 'spec/policy/assign/utilization.mu'
+const { int, itemAt, nested } = partialOps(file)
+
+/**
+ * If no node can hold the resource with all that are colocated with it, `host` is the node with the most free capacity.
+ * (spec/policy/assign/utilization.mu:13)
+ */
+export type Room = Rec & { readonly work: Work_; readonly host: number | null }
+
+export const RoomShape: RecordShape = {
+  kind: 'record',
+  name: 'Room',
+  tag: false,
+  fields: [{ name: 'work', shape: WorkShape }, { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } }],
+}
+
+const Room$ = maker<Room>('work', 'host')
+
+/**
+ * Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only
+ * from those that cannot hold it alone. (spec/policy/assign/utilization.mu:17)
+ */
+export function withRoom(given2: Work_, r: number): Room {
+  if (given2.options.placement === 'ByScore') {
+    return Room$({ work: given2, host: null })
+  }
+  const scores = itemAt(given2.resources, r, '19:16').scores
+  const usable = new List<number>(
+    indices(given2.hosts).items.filter(
+      h => available(itemAt(given2.hosts, h, '20:65')) && (itemAt(scores, h, '20:85') ?? -1) >= 0
+    ),
+  )
+  const combined = needs(given2, chained(given2, r, r, emptySet<number>()))
+  const anyFits = usable.items.some(h2 => enough(itemAt(given2.hosts, h2, '22:44').free, combined))
+  const wanted = anyFits ? combined : itemAt(given2.resources, r, '23:46').uses
+  let work: Work_ = given2
+  for (const h3 of usable.items) {
+    if (!enough(itemAt(given2.hosts, h3, '26:19').free, wanted)) {
+      work = prefer(work, r, h3, negate(infinity), 'there is no room for it')
+    }
+  }
+  if (anyFits) {
+    return Room$({ work, host: null })
+  }
+  return Room$({
+    work,
+    host: first(
+      new List<number>(
+        usable.items.filter(
+          h4 => !usable.items.some(o => roomier(itemAt(given2.hosts, o, '33:66'), itemAt(given2.hosts, h4, '33:82')))
+        ),
+      ),
+    ),
+  })
+}
+
+/** spec/policy/assign/utilization.mu:37 */
+export function enough(free: SortedMap<string, number>, wanted: SortedMap<string, number>): boolean {
+  return pairs(wanted).every(([attribute, amount]) => amount <= (get(free, attribute) ?? 0))
+}
+
+/**
+ * The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`.
+ * (spec/policy/assign/utilization.mu:41)
+ */
+export function chained(work: Work_, r: number, origin: number, seen: SortedSet<number>): SortedSet<number> {
+  return nested(
+    () => {
+      if (has(seen, r)) {
+        return seen
+      }
+      let all: SortedSet<number> = union(seen, setOf<number>([r]))
+      if (whole(work, r)) {
+        for (const m of itemAt(work.resources, r, '45:14').members.items) {
+          all = chained(work, m, origin, all)
+        }
+        return all
+      }
+      for (const i of wishesOf(work, r).items) {
+        const c = itemAt(work.colocations, i, '49:13')
+        if (c.primary !== origin && binds(work, c)) {
+          all = chained(work, c.primary, origin, all)
+        }
+      }
+      for (const i2 of followersOf(work, r).items) {
+        const c2 = itemAt(work.colocations, i2, '53:13')
+        const anyInstance = itemAt(work.resources, r, '55:23').sort === 'Clone' &&
+          itemAt(work.resources, c2.dependent, '55:59').sort !== 'Clone'
+        if (c2.dependent !== origin && !anyInstance && binds(work, c2)) {
+          all = chained(work, c2.dependent, origin, all)
+        }
+      }
+      return all
+    },
+    '41:1',
+  )
+}
+
+/** Whether `r` is a group whose members run on one node. (spec/policy/assign/utilization.mu:64) */
+export function whole(work: Work_, r: number): boolean {
+  return itemAt(work.resources, r, '65:3').sort === 'Group' &&
+    (colocated(work, r) || itemAt(work.resources, r, '65:62').parent !== null)
+}
+
+/**
+ * Whether a colocation is mandatory and applies to the next roles of both resources.
+ * (spec/policy/assign/utilization.mu:68)
+ */
+export function binds(work: Work_, c: Pull): boolean {
+  return c.score >= infinity &&
+    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '70:59').next) &&
+    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '71:55').next)
+}
+
+/** The total utilization of those resources that are not yet assigned. (spec/policy/assign/utilization.mu:74) */
+export function needs(work: Work_, all: SortedSet<number>): SortedMap<string, number> {
+  let sum2: SortedMap<string, number> = emptyMap<string, number>()
+  for (const r of all.items) {
+    sum2 = plusNeeds(work, r, all, sum2)
+  }
+  return sum2
+}
+
+/**
+ * Adds the utilization of one resource. A clone or bundle counts as one instance, and members that are in `all` are not counted
+ * twice. (spec/policy/assign/utilization.mu:82)
+ */
+export function plusNeeds(
+  work: Work_,
+  r: number,
+  all: SortedSet<number>,
+  before2: SortedMap<string, number>,
+): SortedMap<string, number> {
+  return nested(
+    () => {
+      const resource = itemAt(work.resources, r, '83:18')
+      if (resource.assigned) {
+        return before2
+      }
+      let sum2: SortedMap<string, number> = before2
+      const it = resource.sort
+      if (it === 'Primitive') {
+        for (const [attribute, amount] of pairs(resource.uses)) {
+          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '89:27'))
+        }
+      } else if (it === 'Group') {
+        for (const m of (whole(work, r) ? resource.members : take(resource.members, 1)).items) {
+          if (!has(all, m)) {
+            sum2 = plusNeeds(work, m, all, sum2)
+          }
+        }
+      } else if (it === 'Bundle') {
+        for (const c of take(containers(work, r), 1).items) {
+          if (!has(all, c)) {
+            sum2 = plusNeeds(work, c, all, sum2)
+          }
+        }
+      } else {
+        const near = new List<number>(
+          resource.members.items.filter(
+            i => itemAt(work.resources, i, '103:65').members.items.some(m2 => has(all, m2))
+          ),
+        )
+        for (const i2 of near.items) {
+          if (!has(all, i2)) {
+            sum2 = plusNeeds(work, i2, all, sum2)
+          }
+        }
+        if (size(near) === 0 && !resource.members.items.some(i3 => has(all, i3))) {
+          for (const i4 of take(resource.members, 1).items) {
+            sum2 = plusNeeds(work, i4, all, sum2)
+          }
+        }
+      }
+      return sum2
+    },
+    '82:1',
+  )
+}

@@ -1,0 +1,403 @@
+// Written by `npm run gen` from spec/policy/constraints/implicit.mu. Do not edit.
+
+import { alter, drop, emptyMap, given, indices, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, maker, setOf } from '../../../src/core/value.ts'
+import { order, orderTasks, plain, unloaded } from '../../policy/actions/actions.ts'
+import { aroundUnfencing } from '../../policy/actions/unfencing.ts'
+import { pulled, together } from '../../policy/constraints/colocations.ts'
+import { insideOf } from '../../policy/constraints/containers.ts'
+import { type Bond, type End, type Pull, type Replica, type Work_, topOf, unpromoted } from '../../policy/state.ts'
+import { onRing } from '../../policy/unpack/remotes.ts'
+import { cloneIn } from '../../policy/unpack/replicas.ts'
+import { colocated, ordered } from '../../policy/unpack/resources.ts'
+
+/**
+ * Adds the implicit orderings and colocations that Pacemaker creates for each resource: stop before start, the chain of group
+ * members, and the pseudo-actions around clone instances and bundle replicas. This implements "Collective Resources" in
+ * Pacemaker Explained, including the `ordered` option.
+ */
+
+const file = 'spec/policy/constraints/implicit.mu'
+const { int, itemAt, nested } = partialOps(file)
+
+const Any$ = maker<End>('kind', 'resource', 'key')
+const Done$ = maker<End>('kind', 'action')
+
+const Bond$After$Implies$Restarts = setOf<Bond>(['After', 'Implies', 'Restarts'])
+const Bond$ImpliedPromoted = setOf<Bond>(['ImpliedPromoted'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+const Bond$SameNode$Cancels = setOf<Bond>(['SameNode', 'Cancels'])
+const Bond$Room = setOf<Bond>(['Room'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$After$ShowsFirst = setOf<Bond>(['After', 'ShowsFirst'])
+const Bond$ShowsFirst = setOf<Bond>(['ShowsFirst'])
+const Bond$Implies = setOf<Bond>(['Implies'])
+const Bond$ShowsNext = setOf<Bond>(['ShowsNext'])
+const Bond$Blocks$Implies$ShowsNext = setOf<Bond>(['Blocks', 'Implies', 'ShowsNext'])
+const Bond$Implies$Blocks$ShowsFirst = setOf<Bond>(['Implies', 'Blocks', 'ShowsFirst'])
+const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
+const Bond$After$Restarts = setOf<Bond>(['After', 'Restarts'])
+const Bond$Implied$Blocks = setOf<Bond>(['Implied', 'Blocks'])
+const Bond$Blocks$ShowsFirst = setOf<Bond>(['Blocks', 'ShowsFirst'])
+const Bond$Implied = setOf<Bond>(['Implied'])
+
+/** spec/policy/constraints/implicit.mu:14 */
+export function withInner(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const r of work2.top.items) {
+    work2 = within_(work2, r)
+  }
+  return work2
+}
+
+/**
+ * Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
+ * (spec/policy/constraints/implicit.mu:19)
+ */
+export function within_(work: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      const it = itemAt(work.resources, r, '19:45').sort
+      if (it === 'Primitive') return itemAt(work.resources, r, '20:19').managed ? ofPrimitive(work, r) : work
+      if (it === 'Group') return ofGroup(work, r)
+      if (it === 'Clone') return ofClone(work, r)
+      return ofBundle(work, r)
+    },
+    '19:1',
+  )
+}
+
+/**
+ * Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
+ * (spec/policy/constraints/implicit.mu:27)
+ */
+export function ofPrimitive(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
+  if (itemAt(work2.resources, topOf(work2, r), '29:6').promotable ||
+    itemAt(work2.resources, r, '29:51').role > unpromoted) {
+    work2 = orderTasks(work2, r, 'Demote', r, 'Stop', Bond$ImpliedPromoted)
+    work2 = orderTasks(work2, r, 'Start', r, 'Promote', Bond$Blocks)
+  }
+  if (work2.options.shutdownLock !== null) {
+    work2 = orderTasks(work2, r, 'ClearHistory', r, 'Monitor', Bond$SameNode$Cancels)
+  }
+  work2 = aroundUnfencing(work2, r)
+  if (itemAt(work2.resources, r, '37:6').connects !== null || itemAt(work2.resources, r, '37:44').device) {
+    work2 = onRing(work2, r)
+  }
+  const c = itemAt(work2.resources, r, '38:6').container
+  if (c !== null) {
+    work2 = insideOf(work2, r, c)
+  } else {}
+  work2 = work2.options.placement === 'ByScore' || size(itemAt(work2.resources, r, '39:51').uses) === 0
+    ? work2
+    : makingRoom(work2, r)
+  return work2
+}
+
+/**
+ * For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
+ * (spec/policy/constraints/implicit.mu:43)
+ */
+export function makingRoom(given2: Work_, r: number): Work_ {
+  let work: Work_ = given2
+  for (const h of itemAt(given2.resources, r, '45:12').active.items) {
+    const made = unloaded(work, h)
+    work = order(
+      made.work,
+      Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
+      Done$({ kind: 'Done', action: made.action }),
+      Bond$Room,
+    )
+  }
+  for (const h2 of indices(given2.hosts).items) {
+    if (itemAt(itemAt(given2.resources, r, '50:8').scores, h2, '50:8') !== null) {
+      const made2 = unloaded(work, h2)
+      work = order(
+        made2.work,
+        Done$({ kind: 'Done', action: made2.action }),
+        Any$({ kind: 'Any', resource: r, key: plain('Start') }),
+        Bond$Room,
+      )
+      work = order(
+        work,
+        Done$({ kind: 'Done', action: made2.action }),
+        Any$({ kind: 'Any', resource: r, key: plain('MigrateTo') }),
+        Bond$Room,
+      )
+    }
+  }
+  return work
+}
+
+/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/constraints/implicit.mu:60) */
+export function ends(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
+  work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
+  work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
+  return work2
+}
+
+/** spec/policy/constraints/implicit.mu:66 */
+export function ofGroup(work: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      work2 = ends(work2, r)
+      const promotable = itemAt(work2.resources, topOf(work2, r), '68:20').promotable
+      let previous: number | null = null as number | null
+      let lastActive: number | null = null as number | null
+      for (const m of itemAt(work2.resources, r, '71:12').members.items) {
+        work2 = withMember(within_(work2, m), r, m, previous, promotable)
+        if (size(itemAt(work2.resources, m, '73:8').active) !== 0) {
+          matched: {
+            if (previous !== null) {
+              const b = previous
+              if (ordered(work2, r) && size(itemAt(work2.resources, b, '74:55').active) === 0 && lastActive !== null) {
+                work2 = orderTasks(work2, m, 'Stop', lastActive ?? b, 'Stop', Bond$After)
+                break matched
+              }
+            }
+            {
+              break matched
+            }
+          }
+          lastActive = m
+        }
+        previous = m
+      }
+      return work2
+    },
+    '66:1',
+  )
+}
+
+/**
+ * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
+ * (spec/policy/constraints/implicit.mu:84)
+ */
+export function withMember(work: Work_, r: number, m: number, previous: number | null, promotable: boolean): Work_ {
+  let work2: Work_ = work
+  const isOrdered = ordered(work2, r)
+  const leads = isOrdered && previous === null
+  const down = leads ? Bond$After$ShowsFirst : Bond$ShowsFirst
+  const isDown = leads ? Bond$Implies : Bond$ShowsNext
+  const isUp = Bond$Blocks$Implies$ShowsNext
+  const loose = Bond$Implies$Blocks$ShowsFirst
+  if (previous !== null && colocated(work2, r)) {
+    work2 = pulled(work2, withNext(work2, m, previous ?? m))
+  }
+  if (promotable) {
+    work2 = orderTasks(work2, r, 'Demote', m, 'Demote', down)
+    work2 = orderTasks(work2, m, 'Demote', r, 'Demoted', isDown)
+    work2 = orderTasks(work2, m, 'Promote', r, 'Promoted', isUp)
+    work2 = orderTasks(work2, r, 'Promote', m, 'Promote', Bond$ShowsFirst)
+  }
+  work2 = orderTasks(work2, r, 'Stop', m, 'Stop', down)
+  work2 = orderTasks(work2, m, 'Stop', r, 'Stopped', isDown)
+  work2 = orderTasks(work2, r, 'Start', m, 'Start', Bond$ShowsFirst)
+  work2 = orderTasks(work2, m, 'Start', r, 'Running', isUp)
+  if (!isOrdered) {
+    work2 = orderTasks(work2, r, 'Start', m, 'Start', loose)
+    work2 = promotable ? orderTasks(work2, r, 'Promote', m, 'Promote', loose) : work2
+    return work2
+  }
+  work2 = previous === null ? work2 : behind(work2, previous, m, promotable)
+  return work2
+}
+
+/**
+ * The implicit colocation of a group member with the previous member.
+ * (spec/policy/constraints/implicit.mu:114)
+ */
+export function withNext(work: Work_, m: number, before2: number): Pull {
+  return alter(together('it stays with its group', m, before2), {
+    explicit: false,
+    influence: itemAt(work.resources, m, '115:85').critical,
+  })
+}
+
+/**
+ * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
+ * (spec/policy/constraints/implicit.mu:118)
+ */
+export function behind(work: Work_, b: number, m: number, promotable: boolean): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
+  work2 = orderTasks(work2, m, 'Stop', b, 'Stop', Bond$After$Restarts)
+  if (size(itemAt(work2.resources, m, '121:6').active) !== 0 &&
+    size(itemAt(work2.resources, b, '121:41').active) === 0) {
+    work2 = orderTasks(work2, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
+  }
+  if (!promotable) {
+    return work2
+  }
+  work2 = orderTasks(work2, b, 'Promote', m, 'Promote', Bond$Implies$Blocks)
+  work2 = orderTasks(work2, m, 'Demote', b, 'Demote', Bond$After)
+  return work2
+}
+
+/**
+ * Orders a clone's pseudo-actions, and the actions of its instances between them.
+ * (spec/policy/constraints/implicit.mu:130)
+ */
+export function ofClone(work: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
+      work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
+      work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
+      const promotable = itemAt(work2.resources, r, '134:20').promotable
+      if (promotable) {
+        work2 = orderTasks(work2, r, 'Demoted', r, 'Stop', Bond$After)
+        work2 = orderTasks(work2, r, 'Running', r, 'Promote', Bond$Blocks)
+      }
+      const members = itemAt(work2.resources, r, '139:17').members
+      for (const at2 of indices(members).items) {
+        const i = itemAt(members, at2, '141:13')
+        work2 = within_(work2, i)
+        work2 = orderTasks(work2, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
+        work2 = orderTasks(work2, i, 'Start', r, 'Running', Bond$ShowsNext)
+        work2 = orderTasks(work2, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
+        work2 = orderTasks(work2, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
+        if (ordered(work2, r)) {
+          for (const later of drop(members, int(at2 + 1, '148:34')).items) {
+            work2 = orderTasks(work2, i, 'Start', later, 'Start', Bond$After)
+            work2 = orderTasks(work2, later, 'Stop', i, 'Stop', Bond$After)
+          }
+        }
+      }
+      work2 = promotable ? ofPromotable(work2, r) : work2
+      return work2
+    },
+    '130:1',
+  )
+}
+
+/**
+ * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
+ * (spec/policy/constraints/implicit.mu:158)
+ */
+export function turned(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, r, 'Stopped', r, 'Promote', Bond$After)
+  work2 = orderTasks(work2, r, 'Demoted', r, 'Start', Bond$After)
+  work2 = orderTasks(work2, r, 'Demoted', r, 'Promote', Bond$After)
+  work2 = orderTasks(work2, r, 'Running', r, 'Promote', Bond$After)
+  work2 = orderTasks(work2, r, 'Demote', r, 'Demoted', Bond$After)
+  return work2
+}
+
+/** spec/policy/constraints/implicit.mu:166 */
+export function ofBundle(work: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      for (const p of itemAt(work2.resources, r, '167:12').replicas.items) {
+        work2 = ofReplica(work2, r, p)
+      }
+      work2 = given(cloneIn(work2, r), it => it !== null ? aroundClone(work2, r, it) : work2)
+      return work2
+    },
+    '166:1',
+  )
+}
+
+/**
+ * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
+ * (spec/policy/constraints/implicit.mu:175)
+ */
+export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
+  return nested(
+    () => {
+      const container = p.container
+      let work: Work_ = orderTasks(within_(given2, container), r, 'Start', container, 'Start', Bond$Blocks$ShowsFirst)
+      const i = p.instance
+      if (i !== null) {
+        work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
+      } else {}
+      work = orderTasks(work, r, 'Stop', container, 'Stop', Bond$ShowsFirst)
+      work = orderTasks(work, container, 'Start', r, 'Running', Bond$ShowsNext)
+      work = orderTasks(work, container, 'Stop', r, 'Stopped', Bond$ShowsNext)
+      const a = p.address
+      if (a !== null) {
+        work = orderTasks(within_(work, a), a, 'Start', container, 'Start', Bond$Blocks)
+        work = orderTasks(work, container, 'Stop', a, 'Stop', Bond$Implied)
+        work = pulled(work, alter(withNext(work, a, container), { influence: true, explicit: true }))
+      } else {}
+      const c = p.connection
+      if (c !== null) return within_(work, c)
+      return work
+    },
+    '175:1',
+  )
+}
+
+/**
+ * Orders the pseudo-actions of a bundle's inner clone between those of the bundle.
+ * (spec/policy/constraints/implicit.mu:194)
+ */
+export function aroundClone(work: Work_, r: number, clone: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      work2 = orderTasks(work2, r, 'Start', clone, 'Start', Bond$ShowsFirst)
+      work2 = orderTasks(work2, clone, 'Running', r, 'Running', Bond$ShowsNext)
+      work2 = orderTasks(work2, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
+      work2 = within_(orderTasks(work2, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
+      if (!itemAt(work2.resources, clone, '199:10').promotable) {
+        return work2
+      }
+      work2 = orderTasks(
+        orderTasks(turned(work2, r), r, 'Stopped', r, 'Start', Bond$After),
+        r,
+        'Demoted',
+        r,
+        'Stop',
+        Bond$After,
+      )
+      work2 = orderTasks(work2, r, 'Demote', clone, 'Demote', Bond$ShowsFirst)
+      work2 = orderTasks(work2, clone, 'Demoted', r, 'Demoted', Bond$ShowsNext)
+      work2 = orderTasks(work2, r, 'Promote', clone, 'Promote', Bond$ShowsFirst)
+      work2 = orderTasks(work2, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
+      return work2
+    },
+    '194:1',
+  )
+}
+
+/**
+ * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
+ * `ordered`. (spec/policy/constraints/implicit.mu:209)
+ */
+export function ofPromotable(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = turned(work2, r)
+  let previous: number | null = null as number | null
+  for (const i of itemAt(work2.resources, r, '212:12').members.items) {
+    work2 = orderTasks(work2, i, 'Demote', i, 'Promote', Bond$After)
+    work2 = orderTasks(work2, r, 'Promote', i, 'Promote', Bond$After)
+    work2 = orderTasks(work2, i, 'Promote', r, 'Promoted', Bond$After)
+    work2 = orderTasks(work2, r, 'Demote', i, 'Demote', Bond$ShowsFirst)
+    work2 = orderTasks(work2, i, 'Demote', r, 'Demoted', Bond$ShowsNext)
+    matched: {
+      if (previous !== null) {
+        const b = previous
+        if (ordered(work2, r)) {
+          work2 = orderTasks(work2, b, 'Promote', i, 'Promote', Bond$After)
+          work2 = orderTasks(work2, i, 'Demote', b, 'Demote', Bond$After)
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+    previous = i
+  }
+  return work2
+}

@@ -1,0 +1,192 @@
+// Written by `npm run gen` from spec/policy/constraints/orders.mu. Do not edit.
+
+import { alter, emptySet, size, union } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import { eventOn, order, orderTasks, plain, withAction } from '../../policy/actions/actions.ts'
+import type { Among, Order } from '../../policy/cib.ts'
+import type { Bond, End, Key, Task, Work_ } from '../../policy/state.ts'
+import { score } from '../../policy/values.ts'
+
+/**
+ * Turns ordering constraints into orderings with flags (`Bond`s). This implements "Specifying the Order in which Resources
+ * Should Start/Stop" in Pacemaker Explained: `kind`, `symmetrical`, `require-all` and the clone option clone-min.
+ */
+
+const file = 'spec/policy/constraints/orders.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+const Any$ = maker<End>('kind', 'resource', 'key')
+const Done$ = maker<End>('kind', 'action')
+
+const Bond$After$OneWay = setOf<Bond>(['After', 'OneWay'])
+const Bond$After$Implies$Blocks = setOf<Bond>(['After', 'Implies', 'Blocks'])
+const Bond$After$Implies = setOf<Bond>(['After', 'Implies'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$Serial = setOf<Bond>(['Serial'])
+const Bond$After$Implied = setOf<Bond>(['After', 'Implied'])
+const Bond$Counts$ShowsNext = setOf<Bond>(['Counts', 'ShowsNext'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+
+/** spec/policy/constraints/orders.mu:9 */
+export function taskOf(name2: string): Task {
+  if (name2 === 'start') return 'Start'
+  if (name2 === 'stop') return 'Stop'
+  if (name2 === 'promote') return 'Promote'
+  if (name2 === 'demote') return 'Demote'
+  return 'Monitor'
+}
+
+/** spec/policy/constraints/orders.mu:17 */
+export function inverse(task: Task): Task {
+  if (task === 'Start') return 'Stop'
+  if (task === 'Stop') return 'Start'
+  if (task === 'Promote') return 'Demote'
+  return 'Promote'
+}
+
+/** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/constraints/orders.mu:25) */
+export function withOrder(given2: Work_, o: Order): Work_ {
+  const first2 = taskOf(o.firstTask)
+  const next = taskOf(o.nextTask)
+  const least2 = leastOf(given2, o)
+  const up = least2 === 0
+    ? orderTasks(given2, o.first, first2, o.next, next, forwards(o))
+    : enough(
+        given2,
+        alter(plain('Enough'), { moment: o.name }),
+        least2,
+        new List<End>(
+          itemAt(given2.resources, o.first, '35:38').members.items.map(
+            i => Any$({ kind: 'Any', resource: i, key: plain(first2) })
+          ),
+        ),
+        Any$({ kind: 'Any', resource: o.next, key: plain(next) }),
+        forwards(o),
+      )
+  return orderTasks(up, o.next, inverse(next), o.first, inverse(first2), backwards(o))
+}
+
+/**
+ * Adds the ordering between two members of adjacent resource sets, and its inverse.
+ * (spec/policy/constraints/orders.mu:43)
+ */
+export function withOrderAmong(given2: Work_, among2: Among): Work_ {
+  const o = among2.order
+  const first2 = taskOf(o.firstTask)
+  const next = taskOf(o.nextTask)
+  const up = oneOfSet(
+    given2,
+    among2.firstSet,
+    among2.neighbours,
+    o.first,
+    first2,
+    Any$({ kind: 'Any', resource: o.next, key: plain(next) }),
+    forwards(o),
+  )
+  return oneOfSet(
+    up,
+    among2.nextSet,
+    among2.neighbours,
+    o.next,
+    inverse(next),
+    Any$({ kind: 'Any', resource: o.first, key: plain(inverse(first2)) }),
+    backwards(o),
+  )
+}
+
+/**
+ * Adds one direction of an ordering between sets. `name` is the ID of a set with require-all=false, of which one member
+ * suffices. That applies only to start and promote, not to stop and demote.
+ * (spec/policy/constraints/orders.mu:61)
+ */
+export function oneOfSet(
+  work: Work_,
+  name2: string | null,
+  neighbours: boolean,
+  r: number,
+  task: Task,
+  next: End,
+  bonds: SortedSet<Bond>,
+): Work_ {
+  if (name2 !== null) {
+    if (rises(task) && size(bonds) !== 0) {
+      return enough(
+        work,
+        alter(plain('OneOfSet'), { moment: name2 }),
+        1,
+        List.of<End>(Any$({ kind: 'Any', resource: r, key: plain(task) })),
+        next,
+        bonds,
+      )
+    }
+  }
+  {
+    return neighbours ? order(work, Any$({ kind: 'Any', resource: r, key: plain(task) }), next, bonds) : work
+  }
+}
+
+/** spec/policy/constraints/orders.mu:75 */
+export function rises(task: Task): boolean {
+  return task === 'Start' || task === 'Promote'
+}
+
+/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:78) */
+export function forwards(o: Order): SortedSet<Bond> {
+  const it = o.strength
+  if (it === 'Mandatory') return !(o.symmetrical ?? true)
+    ? Bond$After$OneWay
+    : rises(taskOf(o.firstTask)) ? Bond$After$Implies$Blocks : Bond$After$Implies
+  if (it === 'Optional') return Bond$After
+  return Bond$Serial
+}
+
+/**
+ * The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
+ * (spec/policy/constraints/orders.mu:88)
+ */
+export function backwards(o: Order): SortedSet<Bond> {
+  return o.strength === 'Serialize' || !(o.symmetrical ?? true)
+    ? emptySet<Bond>()
+    : o.strength === 'Mandatory' ? Bond$After$Implied : Bond$After
+}
+
+/**
+ * The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering.
+ * (spec/policy/constraints/orders.mu:94)
+ */
+export function leastOf(work: Work_, o: Order): number {
+  const resource = itemAt(work.resources, o.first, '95:18')
+  if (resource.sort !== 'Clone') {
+    return 0
+  }
+  return score(resource.meta, 'clone-min', o.requireAll ? 0 : 1)
+}
+
+/**
+ * Orders `next` after a pseudo-action that is runnable if at least `least` of `firsts` are.
+ * (spec/policy/constraints/orders.mu:101)
+ */
+export function enough(
+  given2: Work_,
+  key: Key,
+  least2: number,
+  firsts: List<End>,
+  next: End,
+  bonds: SortedSet<Bond>,
+): Work_ {
+  const a = eventOn(given2, key, null) ?? size(given2.actions)
+  let work: Work_ = a < size(given2.actions) ? given2 : withAction(given2, null, key, null, true)
+  work = alter(work, {
+    actions: replaceAt(
+      work.actions,
+      a,
+      alter(itemAt(work.actions, a, '104:22'), { pseudo: true, least: least2 }),
+      '104:3',
+    ),
+  })
+  for (const first2 of firsts.items) {
+    work = order(work, first2, Done$({ kind: 'Done', action: a }), Bond$Counts$ShowsNext)
+  }
+  return order(work, Done$({ kind: 'Done', action: a }), next, union(bonds, Bond$Blocks))
+}

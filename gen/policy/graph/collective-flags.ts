@@ -1,0 +1,215 @@
+// Written by `npm run gen` from spec/policy/graph/collective-flags.mu. Do not edit.
+
+import { alter, given, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, maker } from '../../../src/core/value.ts'
+import { latest } from '../../policy/actions/actions.ts'
+import { type Task, WorkShape, type Work_ } from '../../policy/state.ts'
+import { cloneIn, containers } from '../../policy/unpack/replicas.ts'
+
+/**
+ * Computes the effective flags of a pseudo-action of a group, clone or bundle from the actions of its members. Orderings use
+ * these flags: as in Pacemaker, a group has started only if all its members can start, and a clone if any instance can.
+ */
+
+const file = 'spec/policy/graph/collective-flags.mu'
+const { itemAt, nested, replaceAt } = partialOps(file)
+
+/** spec/policy/graph/collective-flags.mu:8 */
+export type Flags = Rec & { readonly optional: boolean; readonly runnable: boolean; readonly migratable: boolean }
+
+/**
+ * Effective flags, with the working set, because computing them may update the pseudo-action.
+ * (spec/policy/graph/collective-flags.mu:10)
+ */
+export type Seen = Rec & { readonly work: Work_; readonly flags: Flags }
+
+export const FlagsShape: RecordShape = {
+  kind: 'record',
+  name: 'Flags',
+  tag: false,
+  fields: [
+    { name: 'optional', shape: { kind: 'bool' } },
+    { name: 'runnable', shape: { kind: 'bool' } },
+    { name: 'migratable', shape: { kind: 'bool' } },
+  ],
+}
+
+export const SeenShape: RecordShape = {
+  kind: 'record',
+  name: 'Seen',
+  tag: false,
+  fields: [{ name: 'work', shape: WorkShape }, { name: 'flags', shape: FlagsShape }],
+}
+
+const Flags$ = maker<Flags>('optional', 'runnable', 'migratable')
+const Seen$ = maker<Seen>('work', 'flags')
+
+/**
+ * The task whose completion a pseudo-action marks, such as `Start` for `Running`.
+ * (spec/policy/graph/collective-flags.mu:13)
+ */
+export function begun(task: Task): Task {
+  if (task === 'Running') return 'Start'
+  if (task === 'Stopped') return 'Stop'
+  if (task === 'Promoted') return 'Promote'
+  if (task === 'Demoted') return 'Demote'
+  return task
+}
+
+/** The task of member `r` that corresponds to a task of its parent. (spec/policy/graph/collective-flags.mu:22) */
+export function ownTask(work: Work_, r: number, task: Task): Task {
+  return size(itemAt(work.resources, r, '22:55').members) === 0 ? begun(task) : task
+}
+
+/** The flags stored in the action itself. (spec/policy/graph/collective-flags.mu:25) */
+export function raw(work: Work_, a: number): Flags {
+  const action = itemAt(work.actions, a, '26:16')
+  return Flags$({ optional: action.optional, runnable: action.runnable, migratable: action.migratable })
+}
+
+/**
+ * The effective flags of an action, on one node or, with None, on any.
+ * (spec/policy/graph/collective-flags.mu:31)
+ */
+export function flagsOf(work: Work_, a: number, host: number | null): Seen {
+  return nested(
+    () => {
+      const r = itemAt(work.actions, a, '31:58').resource
+      if (r === null) return Seen$({ work, flags: raw(work, a) })
+      const it = itemAt(work.resources, r, '33:20').sort
+      if (it === 'Primitive') return Seen$({ work, flags: raw(work, a) })
+      if (it === 'Group') return ofGroup(work, a, r, host)
+      if (it === 'Clone') return ofClone(work, a, itemAt(work.resources, r, '36:31').members, host)
+      return ofClone(work, a, doers(work, a, r), host)
+    },
+    '31:1',
+  )
+}
+
+/**
+ * A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
+ * if it marks completion and a member's action is unrunnable. (spec/policy/graph/collective-flags.mu:43)
+ */
+export function ofGroup(given2: Work_, a: number, r: number, host: number | null): Seen {
+  let work: Work_ = given2
+  const task = itemAt(work.actions, a, '45:14').task
+  let flags: Flags = Flags$({ optional: true, runnable: true, migratable: false })
+  for (const m of itemAt(work.resources, r, '47:12').members.items) {
+    const own = ownTask(work, m, task)
+    const b = latest(work, m, own, host)
+    if (b !== null) {
+      const action = itemAt(work.actions, b, '51:22')
+      if (!action.optional) {
+        flags = alter(flags, { optional: false })
+        if (itemAt(work.actions, a, '54:14').optional) {
+          work = alter(work, {
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '54:41'), { optional: false }), '54:41'),
+          })
+        }
+      }
+      if (own !== task && flags.runnable && !action.runnable) {
+        flags = alter(flags, { runnable: false })
+        if (itemAt(work.actions, a, '58:14').runnable) {
+          work = alter(work, {
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '58:41'), { runnable: false }), '58:41'),
+          })
+        }
+      }
+    } else {
+      if (own !== 'Stop' && own !== 'Demote') {
+        flags = alter(flags, { runnable: false })
+      }
+    }
+  }
+  return Seen$({ work, flags })
+}
+
+/**
+ * The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
+ * (spec/policy/graph/collective-flags.mu:70)
+ */
+export function doers(work: Work_, a: number, bundle: number): List<number> {
+  const task = begun(itemAt(work.actions, a, '71:20').task)
+  const clone = cloneIn(work, bundle)
+  if (clone !== null) {
+    if (task !== 'Start' && task !== 'Stop') {
+      return itemAt(work.resources, clone, '73:57').members
+    }
+  }
+  {
+    return containers(work, bundle)
+  }
+}
+
+/**
+ * A clone's action is required if any instance's is, and runnable if any instance's is.
+ * (spec/policy/graph/collective-flags.mu:79)
+ */
+export function ofClone(given2: Work_, a: number, members: List<number>, host: number | null): Seen {
+  return nested(
+    () => {
+      let work: Work_ = given2
+      const action = itemAt(work.actions, a, '81:16')
+      const task = ownTask(work, itemAt(members, 0, '82:28'), action.key.about ?? action.task)
+      let anyRunnable: boolean = false as boolean
+      let optional: boolean = true as boolean
+      for (const i of members.items) {
+        const at2: number | null = (size(itemAt(work.resources, i, '86:17').members) === 0
+          ? host
+          : null) as number | null
+        const b = latest(work, i, task, at2)
+        if (b !== null) {
+          const effective = flagsOf(work, b, host)
+          work = effective.work
+          if (!effective.flags.optional) {
+            optional = false as boolean
+            if (itemAt(work.actions, a, '92:12').optional) {
+              work = alter(work, {
+                actions: replaceAt(
+                  work.actions,
+                  a,
+                  alter(itemAt(work.actions, a, '92:39'), { optional: false }),
+                  '92:39',
+                ),
+              })
+            }
+          }
+          anyRunnable = anyRunnable || effective.flags.runnable
+          if (anyRunnable && !optional && itemAt(work.resources, i, '96:43').sort === 'Primitive') {
+            return Seen$({ work, flags: Flags$({ optional: false, runnable: true, migratable: false }) })
+          }
+        } else {}
+      }
+      if (!anyRunnable && host === null && itemAt(work.actions, a, '101:43').runnable) {
+        work = alter(work, {
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '102:5'), { runnable: false }), '102:5'),
+        })
+      }
+      return Seen$({ work, flags: Flags$({ optional, runnable: anyRunnable, migratable: false }) })
+    },
+    '79:1',
+  )
+}
+
+/**
+ * The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.
+ * (spec/policy/graph/collective-flags.mu:108)
+ */
+export function flagsFor(work: Work_, a: number, host: number | null): Seen {
+  const all = flagsOf(work, a, null)
+  const clone: boolean = given(
+    itemAt(work.actions, a, '110:21').resource,
+    it =>
+      it !== null
+        ? itemAt(work.resources, it, '111:16').sort === 'Clone' ||
+            itemAt(work.resources, it, '111:51').sort === 'Bundle'
+        : false,
+  )
+  if (host === null || !clone) {
+    return all
+  }
+  const here = flagsOf(all.work, a, host)
+  return Seen$({ work: here.work, flags: alter(here.flags, { runnable: here.flags.runnable || all.flags.runnable }) })
+}

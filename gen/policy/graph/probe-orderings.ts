@@ -1,0 +1,221 @@
+// Written by `npm run gen` from spec/policy/graph/probe-orderings.mu. Do not edit.
+
+import { append, concat, emptySet, has, indices, intersect, size, union, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
+import { type Subject, plain, subject, those, tie } from '../../policy/actions/actions.ts'
+import { letIn } from '../../policy/actions/unfencing.ts'
+import { compatible } from '../../policy/assign/assignment.ts'
+import { inverse, rises } from '../../policy/constraints/orders.ts'
+import { several } from '../../policy/graph/ordering-flags.ts'
+import { actionsAt } from '../../policy/graph/relations.ts'
+import { type Bond, BondShape, type Tie, type Work_, topOf, unknown_ } from '../../policy/state.ts'
+import { interleaved } from '../../policy/unpack/resources.ts'
+
+/**
+ * Orders actions after probes. A probe may find its resource active, so actions that would then have to wait for its stop, or
+ * that would restart another resource needlessly, wait for the probe. Pacemaker adds these orderings implicitly; they have no
+ * option.
+ */
+
+const file = 'spec/policy/graph/probe-orderings.mu'
+const { itemAt, round } = partialOps(file)
+
+/** An ordering of `action` after all probes of `resource`. (spec/policy/graph/probe-orderings.mu:15) */
+export type Caution = Rec & { readonly resource: number; readonly action: number; readonly bonds: SortedSet<Bond> }
+
+export const CautionShape: RecordShape = {
+  kind: 'record',
+  name: 'Caution',
+  tag: false,
+  fields: [
+    { name: 'resource', shape: { kind: 'int' } },
+    { name: 'action', shape: { kind: 'int' } },
+    { name: 'bonds', shape: { kind: 'set', of: BondShape } },
+  ],
+}
+
+const Caution$ = maker<Caution>('resource', 'action', 'bonds')
+
+const Bond$After = setOf<Bond>(['After'])
+const Bond$SameNodeRequired = setOf<Bond>(['SameNodeRequired'])
+const Bond$Room = setOf<Bond>(['Room'])
+const Bond$Unmigrated$SameNode = setOf<Bond>(['Unmigrated', 'SameNode'])
+const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+
+/** spec/policy/graph/probe-orderings.mu:17 */
+export function probesOf(work: Work_, r: number): List<number> {
+  return those(work, r, plain('Monitor'), null)
+}
+
+/**
+ * Collects the probe orderings. This must precede `settled`, which replaces relations. They are added after it, because most of
+ * them concern actions that turn out to be optional. (spec/policy/graph/probe-orderings.mu:21)
+ */
+export function cautions(work: Work_): List<Caution> {
+  if (!work.options.probes) {
+    return List.of<Caution>()
+  }
+  const probed = new List<boolean>(indices(work.resources).items.map(r => size(probesOf(work, r)) !== 0))
+  let all: List<Caution> = List.of<Caution>()
+  if (work.resources.items.some(r2 => size(r2.active) !== 0)) {
+    for (const r4 of indices(probed).items.filter(r3 => itemAt(probed, r3, '26:48'))) {
+      for (const a of restartsBy(work, r4).items) {
+        all = append(all, Caution$({ resource: r4, action: a, bonds: Bond$After }))
+      }
+    }
+  }
+  for (const o of work.orderings.items) {
+    const first2 = subject(work, o.first)
+    const r5 = first2.resource
+    matched: {
+      if (r5 !== null) {
+        if (first2.task === 'Stop' && itemAt(probed, r5, '34:61') && !isOwn(work, r5, subject(work, o.next))) {
+          const bonds = same(o.bonds, Bond$SameNodeRequired) || same(o.bonds, Bond$Room)
+            ? o.bonds
+            : union(intersect(o.bonds, Bond$Unmigrated$SameNode), Bond$After)
+          for (const a2 of actionsAt(work, o.next).items) {
+            all = append(all, Caution$({ resource: r5, action: a2, bonds }))
+          }
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+  return all
+}
+
+/**
+ * Whether `next` is an action of `r` itself, or the stop of its container.
+ * (spec/policy/graph/probe-orderings.mu:47)
+ */
+export function isOwn(work: Work_, r: number, next: Subject): boolean {
+  return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '48:70').container
+}
+
+/**
+ * The stops and demotions of other primitives that a start of `r` could cause through orderings.
+ * (spec/policy/graph/probe-orderings.mu:51)
+ */
+export function restartsBy(work: Work_, r: number): List<number> {
+  let frontier: SortedSet<number> = emptySet<number>()
+  for (const p of probesOf(work, r).items) {
+    frontier = union(
+      frontier,
+      setOf<number>(itemAt(work.after, p, '53:84').items.map(t => itemAt(work.ties, t, '53:57').next)),
+    )
+  }
+  let seen: SortedSet<number> = frontier
+  const limit = size(work.actions)
+  for (let turn = 0; size(frontier) !== 0; turn++) {
+    round(turn, limit, '55:3')
+    let more: SortedSet<number> = emptySet<number>()
+    for (const a of frontier.items) {
+      more = union(
+        more,
+        setOf<number>(
+          itemAt(work.after, a, '58:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '58:86'))).map(
+            t2 => itemAt(work.ties, t2, '58:24').next
+          ),
+        ),
+      )
+    }
+    frontier = without(more, seen)
+    seen = union(seen, more)
+  }
+  let all: List<number> = List.of<number>()
+  for (const a2 of seen.items) {
+    const task = itemAt(work.actions, a2, '65:16').task
+    const s = itemAt(work.actions, a2, '66:8').resource
+    matched: {
+      if (s !== null) {
+        if (s !== r && itemAt(work.resources, s, '66:59').sort === 'Primitive' && rises(task)) {
+          all = concat(
+            all,
+            new List<number>(
+              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '67:85').pseudo),
+            ),
+          )
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+  return all
+}
+
+/**
+ * Whether a restart propagates along a relation: through `Implies`, or from a collective resource to a member.
+ * (spec/policy/graph/probe-orderings.mu:74)
+ */
+export function drags(work: Work_, r: number, tied: Tie): boolean {
+  if (has(tied.bonds, 'Implies')) {
+    return true
+  }
+  const collective = itemAt(work.actions, tied.first, '76:20').resource ?? -1
+  const member = itemAt(work.actions, tied.next, '77:16').resource ?? -1
+  if (member < 0 ||
+    itemAt(work.resources, member, '79:8').parent !== collective ||
+    itemAt(work.resources, r, '80:8').parent === collective ||
+    several(work, member)) {
+    return false
+  }
+  return !several(work, collective) ||
+    !interleaved(work, collective) ||
+    compatible(work, r, collective, unknown_, false) === member
+}
+
+/**
+ * Adds the collected orderings for the actions that are required or shown.
+ * (spec/policy/graph/probe-orderings.mu:91)
+ */
+export function withCautions(work: Work_, all: List<Caution>): Work_ {
+  let work2: Work_ = work
+  for (const c of all.items) {
+    const next = itemAt(work2.actions, c.action, '93:16')
+    if (!next.optional || next.shown) {
+      for (const p of probesOf(work2, c.resource).items) {
+        const onOtherNode = next.host !== null && next.host !== itemAt(work2.actions, p, '96:62').host
+        const needless: boolean = (onOtherNode
+          ? next.task === 'Shutdown' || has(c.bonds, 'SameNode')
+          : same(next.key, letIn)) as boolean
+        if (!needless) {
+          work2 = tie(work2, p, c.action, c.bonds)
+        }
+      }
+    }
+  }
+  return work2
+}
+
+/**
+ * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
+ * (spec/policy/graph/probe-orderings.mu:105)
+ */
+export function withoutBlindStarts(given2: Work_): Work_ {
+  let work: Work_ = given2
+  for (const p of indices(given2.actions).items.filter(
+    a => !itemAt(given2.actions, a, '110:15').runnable &&
+      same(itemAt(given2.actions, a, '110:45').key, plain('Monitor'))
+  )) {
+    const clone = topOf(work, itemAt(work.actions, p, '112:29').resource ?? 0)
+    if (itemAt(work.resources, clone, '113:8').sort === 'Clone' &&
+      size(itemAt(work.resources, clone, '113:48').active) !== 0) {
+      for (const i2 of itemAt(work.resources, clone, '114:28').members.items.filter(
+        i => size(itemAt(work.resources, i, '114:64').active) === 0
+      )) {
+        for (const a2 of those(work, i2, plain('Start'), null).items) {
+          work = tie(work, p, a2, Bond$After$Blocks)
+        }
+      }
+    }
+  }
+  return work
+}

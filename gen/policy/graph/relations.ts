@@ -1,0 +1,98 @@
+// Written by `npm run gen` from spec/policy/graph/relations.mu. Do not edit.
+
+import { size, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, setOf } from '../../../src/core/value.ts'
+import { act, those, tie } from '../../policy/actions/actions.ts'
+import {
+  type Bond,
+  type End,
+  type Ordering,
+  type Task,
+  type Work_,
+  roleOf,
+  stopped,
+  unpromoted,
+} from '../../policy/state.ts'
+
+/**
+ * Expands each `Ordering`, whose ends may name a resource and an operation key, into `Tie`s: relations between particular
+ * actions. As in Pacemaker, this happens in order of creation, once all actions have been scheduled.
+ */
+
+const file = 'spec/policy/graph/relations.mu'
+const { itemAt } = partialOps(file)
+
+const Bond$Implies = setOf<Bond>(['Implies'])
+
+/** spec/policy/graph/relations.mu:7 */
+export function tied(given2: Work_): Work_ {
+  let work: Work_ = given2
+  for (const o of given2.orderings.items) {
+    work = expand(work, o)
+  }
+  return work
+}
+
+/** spec/policy/graph/relations.mu:13 */
+export function resourceAt(work: Work_, end: End): number | null {
+  if (end.kind === 'Done') {
+    const { action: a } = end
+    return itemAt(work.actions, a, '14:14').resource
+  }
+  const { resource: r } = end
+  return r
+}
+
+/** spec/policy/graph/relations.mu:18 */
+export function actionsAt(work: Work_, end: End): List<number> {
+  if (end.kind === 'Done') {
+    const { action: a } = end
+    return List.of<number>(a)
+  }
+  const { resource: r, key } = end
+  return those(work, r, key, null)
+}
+
+/**
+ * Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
+ * resource restart. (spec/policy/graph/relations.mu:25)
+ */
+export function expand(work: Work_, o: Ordering): Work_ {
+  let work2: Work_ = work
+  let firsts: List<number> = actionsAt(work2, o.first)
+  const r = resourceAt(work2, o.first)
+  const s = resourceAt(work2, o.next)
+  const it = o.first
+  matched: {
+    if (it.kind === 'Any') {
+      const { resource: known, key } = it
+      if (size(firsts) === 0 && r !== s && !idle(work2, known, key.task)) {
+        const made = act(work2, known, key, null, true)
+        work2 = made.work
+        firsts = List.of<number>(made.action)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  const nexts = actionsAt(work2, o.next)
+  for (const first2 of firsts.items) {
+    const bonds = itemAt(work2.actions, first2, '37:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
+    for (const next of nexts.items) {
+      work2 = tie(work2, first2, next, bonds)
+    }
+  }
+  return work2
+}
+
+/**
+ * Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
+ * (spec/policy/graph/relations.mu:43)
+ */
+export function idle(work: Work_, r: number, task: Task): boolean {
+  const role = roleOf(work, r)
+  return role === stopped && task === 'Stop' || role === unpromoted && task === 'Demote'
+}

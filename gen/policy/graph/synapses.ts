@@ -1,0 +1,295 @@
+// Written by `npm run gen` from spec/policy/graph/synapses.mu. Do not edit.
+
+import {
+  alter,
+  append,
+  before,
+  concat,
+  emptySet,
+  given,
+  has,
+  includes,
+  indices,
+  negate,
+  reverse,
+  size,
+  sortBy,
+  subset,
+  union,
+  valuesOf,
+  without,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedSet, same, setOf } from '../../../src/core/value.ts'
+import { plain } from '../../policy/actions/actions.ts'
+import type { Bond, Tie, Work_ } from '../../policy/state.ts'
+import { containerOf } from '../../policy/unpack/remotes.ts'
+
+/**
+ * Selects the actions of the transition graph, their order, and the inputs of each. It follows Pacemaker's rules for omitting
+ * optional and unrunnable actions and inputs, so that the graph can be compared with that of `crm_simulate --save-graph`.
+ */
+
+const file = 'spec/policy/graph/synapses.mu'
+const { int, itemAt, nested, replaceAt, round } = partialOps(file)
+
+const Bond$After$ShowsFirst$ShowsNext = setOf<Bond>(['After', 'ShowsFirst', 'ShowsNext'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$Room = setOf<Bond>(['Room'])
+
+/** The flags that do not make an action wait for an unrunnable predecessor. */
+export const loose: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
+
+/**
+ * Whether an action is in the graph. It must be runnable, and required or shown. An unmanaged resource keeps only its monitors,
+ * and an agent action needs a usable node. (spec/policy/graph/synapses.mu:10)
+ */
+export function kept(work: Work_, a: number): boolean {
+  const action = itemAt(work.actions, a, '11:16')
+  if (!action.runnable || action.optional && !action.shown) {
+    return false
+  }
+  const managed: boolean = given(
+    action.resource,
+    it =>
+      it !== null
+        ? itemAt(work.resources, it, '14:16').managed || action.task === 'Monitor' || action.key.interval > 0
+        : true,
+  )
+  if (!managed) {
+    return false
+  }
+  if (action.pseudo || action.task === 'Fence' || action.task === 'Shutdown' || action.task === 'ClearHistory') {
+    return true
+  }
+  const h = action.host
+  if (h !== null) return itemAt(work.hosts, h, '23:7').reach === 'Guest' && !itemAt(work.hosts, h, '23:44').renewed ||
+    itemAt(work.hosts, h, '23:69').online && !itemAt(work.hosts, h, '23:98').unclean
+  return false
+}
+
+/**
+ * The actions of the graph: resource by resource, newest first, and then those of bundles and nodes, with the fencing of lost
+ * nodes last. (spec/policy/graph/synapses.mu:30)
+ */
+export function graphOrder(work: Work_): List<number> {
+  let all: List<number> = List.of<number>()
+  let rest: List<number> = valuesOf(work.events)
+  for (const top of work.top.items) {
+    for (const r of parts(work, top).items) {
+      for (const a of reverse(itemAt(work.acts, r, '35:24')).items) {
+        if (kept(work, a)) {
+          all = append(all, a)
+        }
+      }
+    }
+    if (itemAt(work.resources, top, '39:8').sort === 'Bundle') {
+      rest = concat(rest, itemAt(work.acts, top, '39:60'))
+    }
+  }
+  return concat(all, new List<number>(sortBy(rest.items.filter(a2 => kept(work, a2)), a2 => [negate(age(work, a2))])))
+}
+
+/**
+ * The creation order of an action. The fencing of a node in `losses` counts as older than all other actions.
+ * (spec/policy/graph/synapses.mu:45)
+ */
+export function age(work: Work_, a: number): number {
+  const h = itemAt(work.actions, a, '45:41').host
+  if (h !== null) {
+    if (same(itemAt(work.actions, a, '46:17').key, plain('Fence')) && includes(work.losses, h)) {
+      return size(before(work.losses, h)) - size(work.losses)
+    }
+  }
+  {
+    return a
+  }
+}
+
+/**
+ * A resource and its descendants, in the order in which their actions enter the graph. A bundle itself is omitted.
+ * (spec/policy/graph/synapses.mu:52)
+ */
+export function parts(work: Work_, r: number): List<number> {
+  return nested(
+    () => {
+      const resource = itemAt(work.resources, r, '53:18')
+      if (resource.sort === 'Primitive' || resource.sort === 'Group') {
+        return concat(List.of<number>(r), resource.members)
+      }
+      let all: List<number> = List.of<number>()
+      for (const m of resource.members.items) {
+        if (resource.sort === 'Clone' || itemAt(work.resources, m, '57:34').sort === 'Clone') {
+          all = concat(all, parts(work, m))
+        }
+      }
+      for (const p of resource.replicas.items) {
+        all = concat(
+          all,
+          new List<number>(
+            List.of<number | null>(p.address, p.container, p.connection).items.filter(m2 => m2 !== null).map(
+              m2 => m2 ?? r
+            ),
+          ),
+        )
+      }
+      return resource.sort === 'Clone' ? append(all, r) : all
+    },
+    '52:1',
+  )
+}
+
+/**
+ * The valid relations that lead to an action, merged into one for each predecessor.
+ * (spec/policy/graph/synapses.mu:66)
+ */
+export function tiesBefore(work: Work_, a: number): List<Tie> {
+  const ties = new List<Tie>(
+    sortBy(
+      itemAt(work.before, a, '67:49').items.map(t => itemAt(work.ties, t, '67:27')).filter(t2 => valid(work, t2)),
+      t2 => [t2.first],
+    ),
+  )
+  if (!indices(ties).items.some(
+    i => i > 0 && itemAt(ties, i, '68:39').first === itemAt(ties, int(i - 1, '68:61'), '68:56').first
+  )) {
+    return ties
+  }
+  let all: List<Tie> = List.of<Tie>()
+  for (const tied of ties.items) {
+    const end = size(all) - 1
+    if (end >= 0 && itemAt(all, end, '72:21').first === tied.first) {
+      all = replaceAt(
+        all,
+        end,
+        alter(itemAt(all, end, '73:7'), { bonds: union(itemAt(all, end, '73:25').bonds, tied.bonds) }),
+        '73:7',
+      )
+    } else {
+      all = append(all, tied)
+    }
+  }
+  return all
+}
+
+/**
+ * Whether a relation is enabled and permitted. Only `OnlyOrder` may order a container after an action on its own guest node.
+ * (spec/policy/graph/synapses.mu:82)
+ */
+export function valid(work: Work_, tied: Tie): boolean {
+  const first2 = itemAt(work.actions, tied.first, '83:15')
+  const next = itemAt(work.actions, tied.next, '84:14').resource
+  return size(tied.bonds) !== 0 &&
+    given(
+      first2.host,
+      it =>
+        it !== null && (first2.resource !== null && next !== null)
+          ? containerOf(work, it) !== next || has(tied.bonds, 'OnlyOrder')
+          : true,
+    )
+}
+
+/**
+ * Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
+ * (spec/policy/graph/synapses.mu:97)
+ */
+export function waits(work: Work_, tied: Tie): boolean {
+  const first2 = itemAt(work.actions, tied.first, '98:15')
+  const bonds = tied.bonds
+  if (!first2.runnable && (subset(bonds, loose) || has(bonds, 'Counts') || has(bonds, 'Migrates'))) {
+    return false
+  }
+  if (first2.migratable && (has(bonds, 'Unmigrated') || first2.task === 'Stop' && same(bonds, Bond$After))) {
+    return false
+  }
+  if (isLocal(tied)) {
+    return !first2.optional && onOneNode(work, tied)
+  }
+  return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && isAbandoned(work, tied))
+}
+
+/**
+ * Whether a relation exists only for utilization or anti-colocation, and so applies only on one node.
+ * (spec/policy/graph/synapses.mu:111)
+ */
+export function isLocal(tied: Tie): boolean {
+  return size(tied.bonds) === 1 && (has(tied.bonds, 'Room') || has(tied.bonds, 'SameNodeRequired'))
+}
+
+/**
+ * Whether both actions concern the same node. For utilization, a migrate_to counts on its target.
+ * (spec/policy/graph/synapses.mu:114)
+ */
+export function onOneNode(work: Work_, tied: Tie): boolean {
+  const next = itemAt(work.actions, tied.next, '115:14')
+  const here = itemAt(work.actions, tied.first, '116:14').host
+  if (!has(tied.bonds, 'Room')) {
+    return here === null || next.host === null || here === next.host
+  }
+  return here ===
+    given(
+      next.resource,
+      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '121:49').place : next.host,
+    )
+}
+
+/**
+ * Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
+ * (spec/policy/graph/synapses.mu:127)
+ */
+export function isAbandoned(work: Work_, tied: Tie): boolean {
+  const r = itemAt(work.actions, tied.first, '128:11').resource ?? -1
+  const s = itemAt(work.actions, tied.next, '129:11').resource ?? r
+  return r !== s &&
+    itemAt(work.resources, r, '130:21').failed &&
+    !itemAt(work.resources, r, '130:54').managed &&
+    itemAt(work.resources, s, '130:84').sort === 'Clone'
+}
+
+/**
+ * Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration.
+ * (spec/policy/graph/synapses.mu:134)
+ */
+export function withoutDeadlocks(work: Work_): Work_ {
+  let work2: Work_ = work
+  if (work2.options.placement === 'ByScore') {
+    return work2
+  }
+  for (const a2 of reverse(
+    new List<number>(indices(work2.actions).items.filter(a => itemAt(work2.actions, a, '136:60').task === 'MigrateTo')),
+  ).items) {
+    for (const t of itemAt(work2.before, a2, '137:14').items) {
+      const tied = itemAt(work2.ties, t, '138:18')
+      if (same(tied.bonds, Bond$Room) && waits(work2, tied) && waitsInTheEnd(work2, tied.first, a2)) {
+        work2 = alter(work2, {
+          ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '140:9'), { bonds: emptySet<Bond>() }), '140:9'),
+        })
+      }
+    }
+  }
+  return work2
+}
+
+/** Whether `a` waits for `other`, directly or transitively. (spec/policy/graph/synapses.mu:147) */
+export function waitsInTheEnd(work: Work_, a: number, other: number): boolean {
+  let frontier: SortedSet<number> = setOf<number>([a])
+  let seen: SortedSet<number> = frontier
+  const limit = size(work.actions)
+  for (let turn = 0; size(frontier) !== 0 && !has(seen, other); turn++) {
+    round(turn, limit, '150:3')
+    let more: SortedSet<number> = emptySet<number>()
+    for (const b of frontier.items) {
+      more = union(
+        more,
+        setOf<number>(
+          itemAt(work.before, b, '155:43').items.filter(
+            t => valid(work, itemAt(work.ties, t, '155:76')) && waits(work, itemAt(work.ties, t, '155:106'))
+          ).map(t => itemAt(work.ties, t, '155:15').first),
+        ),
+      )
+    }
+    frontier = without(more, seen)
+    seen = union(seen, more)
+  }
+  return has(seen, other)
+}

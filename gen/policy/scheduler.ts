@@ -1,0 +1,351 @@
+// Written by `npm run gen` from spec/policy/scheduler.mu. Do not edit.
+
+import { alter, emptyMap, first, get, given, indices, negate, size, sortBy } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, maker, mapOf, same } from '../../src/core/value.ts'
+import { latest } from '../policy/actions/actions.ts'
+import { withChanges, withoutOldFailures } from '../policy/actions/changes.ts'
+import { planned } from '../policy/actions/collectives.ts'
+import { withFencing } from '../policy/actions/fencing.ts'
+import { withNotices } from '../policy/actions/notifications.ts'
+import { withProbes } from '../policy/actions/probes.ts'
+import { withContact, withMaintenance } from '../policy/actions/remote-orderings.ts'
+import { assigned } from '../policy/assign/assign.ts'
+import { prefer, replaced } from '../policy/assign/node-scores.ts'
+import type { Cib, Failures, Ticket } from '../policy/cib.ts'
+import { withColocation } from '../policy/constraints/colocations.ts'
+import { withHealth } from '../policy/constraints/health.ts'
+import { withInner } from '../policy/constraints/implicit.ts'
+import { withLocation, withLocations, withStickiness } from '../policy/constraints/locations.ts'
+import { withLocks } from '../policy/constraints/locks.ts'
+import { withOrder, withOrderAmong } from '../policy/constraints/orders.ts'
+import { withTicket } from '../policy/constraints/tickets.ts'
+import { withUnowned } from '../policy/constraints/unowned.ts'
+import { cautions, withCautions, withoutBlindStarts } from '../policy/graph/probe-orderings.ts'
+import { settled } from '../policy/graph/propagation.ts'
+import { tied } from '../policy/graph/relations.ts'
+import { graphOrder, kept, tiesBefore, waits, withoutDeadlocks } from '../policy/graph/synapses.ts'
+import { infinity } from '../policy/scores.ts'
+import {
+  type Action,
+  type Chosen,
+  type Discovery,
+  type Event,
+  type Ordering,
+  type Pull,
+  type Resource,
+  type Shift,
+  type Shown,
+  type Spot,
+  type Tie,
+  WorkShape,
+  type Work_,
+  nothing,
+  topOf,
+} from '../policy/state.ts'
+import { isTired } from '../policy/unpack/failures.ts'
+import { withHistory } from '../policy/unpack/history.ts'
+import { hostsOf } from '../policy/unpack/nodes.ts'
+import { optionsOf } from '../policy/unpack/options.ts'
+import { withContainers, withResource } from '../policy/unpack/resources.ts'
+
+/**
+ * The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage takes
+ * the working set (`Work`, in state.mu) and returns an updated one. The stages run in this order, which affects the result:
+ * 1. `found` unpacks options, nodes and resources (options.mu, hosts.mu, resources.mu, replicas.mu).
+ * 2. `withHistory` unpacks operation history (history.mu, outcomes.mu, migrations.mu, failures.mu, remedies.mu, remotes.mu).
+ * 3. `withConstraints` applies node health, constraints, shutdown locks and stickiness (health.mu, locations.mu,
+ * colocations.mu, orders.mu, tickets.mu, unowned.mu, locks.mu).
+ * 4. `withLimits` applies migration-threshold and exclusive resource discovery (this file).
+ * 5. `withInner` adds implicit constraints (inner.mu, containers.mu, unfencing.mu).
+ * 6. `withChanges` handles changed resource definitions (changes.mu).
+ * 7. `assigned` assigns resources to nodes and chooses roles (assign.mu, together.mu, ranking.mu, room.mu, placing.mu,
+ * promotion.mu).
+ * 8. `withProbes` schedules probes (probes.mu); `withoutOldFailures` clears fail counts of removed resources (changes.mu).
+ * 9. `planned` schedules the actions of each resource (plan.mu, moves.mu, recurring.mu).
+ * 10. `withContact` orders actions around Pacemaker Remote connections (contact.mu).
+ * 11. `withFencing` schedules fencing and node shutdowns (fencing.mu).
+ * 12. `tied` expands orderings into relations between actions (ties.mu); `withoutBlindStarts` adds some for probes (caution.mu).
+ * 13. `settled` propagates action flags along the relations to a fixed point (settle.mu, bonds.mu, flags.mu, effects.mu).
+ * 14. `withCautions` adds the other probe orderings (caution.mu); `withoutDeadlocks` breaks migration cycles (synapses.mu).
+ * 15. `withNotices` schedules clone notifications (notices.mu); `withMaintenance` updates remote nodes' state (contact.mu).
+ * 16. `graphOrder` and `synapse` select the actions of the graph and their inputs (synapses.mu).
+ */
+
+const file = 'spec/policy/scheduler.mu'
+const { itemAt } = partialOps(file)
+
+/**
+ * An action of the graph, with the `inputs` that must complete before it. `missing` are inputs that are not in the graph, so the
+ * action can never run. (spec/policy/scheduler.mu:54)
+ */
+export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
+
+/** The scheduler's result: the final working set and the transition graph. (spec/policy/scheduler.mu:56) */
+export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
+
+export const SynapseShape: RecordShape = {
+  kind: 'record',
+  name: 'Synapse',
+  tag: false,
+  fields: [
+    { name: 'action', shape: { kind: 'int' } },
+    { name: 'inputs', shape: { kind: 'list', of: { kind: 'int' } } },
+    { name: 'missing', shape: { kind: 'list', of: { kind: 'int' } } },
+  ],
+}
+
+export const TransitionShape: RecordShape = {
+  kind: 'record',
+  name: 'Transition',
+  tag: false,
+  fields: [{ name: 'work', shape: WorkShape }, { name: 'synapses', shape: { kind: 'list', of: SynapseShape } }],
+}
+
+const Transition$ = maker<Transition>('work', 'synapses')
+const Synapse$ = maker<Synapse>('action', 'inputs', 'missing')
+const Work$ = maker<Work_>(
+  'cib',
+  'options',
+  'hosts',
+  'resources',
+  'entries',
+  'namesakes',
+  'top',
+  'locations',
+  'colocations',
+  'wishes',
+  'followers',
+  'tickets',
+  'orderings',
+  'actions',
+  'acts',
+  'events',
+  'ties',
+  'before',
+  'after',
+  'losses',
+  'broken',
+  'moved',
+  'shown',
+  'chosen',
+  'shifts',
+)
+
+/** spec/policy/scheduler.mu:58 */
+export function schedule(cib: Cib): Transition {
+  let work: Work_ = found(cib)
+  work = withHistory(work)
+  work = withConstraints(work)
+  work = withLimits(work)
+  work = withInner(work)
+  work = withChanges(work)
+  work = assigned(work)
+  work = withProbes(work)
+  work = withoutOldFailures(work)
+  work = planned(work)
+  work = withContact(work)
+  work = withFencing(work)
+  work = tied(work)
+  work = withoutBlindStarts(work)
+  const probeOrderings = cautions(work)
+  work = settled(work)
+  work = withCautions(work, probeOrderings)
+  work = withoutDeadlocks(work)
+  work = withNotices(work)
+  work = withMaintenance(work)
+  return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
+}
+
+/** spec/policy/scheduler.mu:82 */
+export function synapse(work: Work_, a: number): Synapse {
+  const all = size(itemAt(work.before, a, '83:16')) === 0
+    ? nothing
+    : new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
+  if (all.items.every(b => kept(work, b))) {
+    return Synapse$({ action: a, inputs: all, missing: nothing })
+  }
+  return Synapse$({
+    action: a,
+    inputs: new List<number>(all.items.filter(b2 => kept(work, b2))),
+    missing: new List<number>(all.items.filter(b3 => !kept(work, b3))),
+  })
+}
+
+/**
+ * Builds the initial working set from the options, nodes and resources, before any operation history is read.
+ * (spec/policy/scheduler.mu:93)
+ */
+export function found(cib: Cib): Work_ {
+  const options = optionsOf(cib)
+  let work: Work_ = Work$({
+    cib,
+    options,
+    hosts: hostsOf(cib, options),
+    resources: List.of<Resource>(),
+    entries: mapOf<string, number>(
+      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '119:16').name, e] as const),
+    ),
+    namesakes: new List<List<number>>(cib.resources.items.map(() => nothing)),
+    top: List.of<number>(),
+    locations: List.of<Spot>(),
+    colocations: List.of<Pull>(),
+    wishes: List.of<List<number>>(),
+    followers: List.of<List<number>>(),
+    tickets: List.of<Ticket>(),
+    orderings: List.of<Ordering>(),
+    actions: List.of<Action>(),
+    acts: List.of<List<number>>(),
+    events: emptyMap<Event, number>(),
+    ties: List.of<Tie>(),
+    before: List.of<List<number>>(),
+    after: List.of<List<number>>(),
+    losses: List.of<number>(),
+    broken: List.of<number>(),
+    moved: List.of<number>(),
+    shown: List.of<Shown>(),
+    chosen: List.of<Chosen>(),
+    shifts: List.of<Shift>(),
+  })
+  for (const e2 of indices(cib.resources).items) {
+    if (itemAt(cib.resources, e2, '123:8').parent === null) {
+      work = withResource(work, e2, null, null, false)
+    }
+  }
+  work = alter(work, {
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '125:40').priority)])),
+  })
+  return withContainers(work)
+}
+
+/**
+ * Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
+ * (spec/policy/scheduler.mu:130)
+ */
+export function withConstraints(work: Work_): Work_ {
+  let work2: Work_ = work
+  work2 = withHealth(work2)
+  for (const c of work2.cib.constraints.items) {
+    work2 = c.kind === 'Places'
+      ? given(
+          named(work2, c._1.resource),
+          it8 => it8 !== null ? withLocation(work2, alter(c._1, { resource: it8 })) : work2,
+        )
+      : c.kind === 'Together'
+          ? given(
+              named(work2, c._1.dependent.resource),
+              it6 =>
+                it6 !== null
+                  ? given(
+                      named(work2, c._1.primary.resource),
+                      it7 =>
+                        it7 !== null
+                          ? withColocation(
+                              work2,
+                              alter(c._1, {
+                                dependent: alter(c._1.dependent, { resource: it6 }),
+                                primary: alter(c._1.primary, { resource: it7 }),
+                              }),
+                            )
+                          : work2,
+                    )
+                  : work2,
+            )
+          : c.kind === 'Ordered'
+              ? given(
+                  named(work2, c._1.first),
+                  it4 =>
+                    it4 !== null
+                      ? given(
+                          named(work2, c._1.next),
+                          it5 => it5 !== null ? withOrder(work2, alter(c._1, { first: it4, next: it5 })) : work2,
+                        )
+                      : work2,
+                )
+              : c.kind === 'OrderedAmong'
+                  ? given(
+                      named(work2, c._1.order.first),
+                      it2 =>
+                        it2 !== null
+                          ? given(
+                              named(work2, c._1.order.next),
+                              it3 =>
+                                it3 !== null
+                                  ? withOrderAmong(
+                                      work2,
+                                      alter(c._1, { order: alter(c._1.order, { first: it2, next: it3 }) }),
+                                    )
+                                  : work2,
+                            )
+                          : work2,
+                    )
+                  : c.kind === 'Unowned'
+                      ? work2
+                      : given(
+                          named(work2, c._1.resource),
+                          it => it !== null ? withTicket(work2, alter(c._1, { resource: it })) : work2,
+                        )
+  }
+  work2 = withStickiness(withLocations(withLocks(withUnowned(work2))))
+  return work2
+}
+
+/**
+ * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
+ * but only if history records an instance under the bare name. (spec/policy/scheduler.mu:175)
+ */
+export function named(work: Work_, e: number): number | null {
+  const all = new List<number>(
+    itemAt(work.namesakes, e, '176:25').items.filter(r => itemAt(work.resources, r, '176:49').entry === e),
+  )
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '177:44').number === null)))
+  if (r2 !== null) return r2
+  const r4 = first(
+    new List<number>(
+      all.items.filter(
+        r5 => itemAt(work.resources, r5, '179:47').renamed && itemAt(work.resources, r5, '179:77').alias === null
+      ),
+    ),
+  )
+  if (r4 !== null) return topOf(work, r4)
+  return null
+}
+
+/**
+ * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
+ * is also banned from every node that is not marked exclusive for it. (spec/policy/scheduler.mu:188)
+ */
+export function withLimits(work: Work_): Work_ {
+  let work2: Work_ = work
+  const failingNodes = new List<number>(
+    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '189:60').failures) !== 0),
+  )
+  let discovery: SortedMap<number, Discovery> | null = null as SortedMap<number, Discovery> | null
+  let isMarked: List<boolean> = List.of<boolean>()
+  for (const r of indices(work2.resources).items) {
+    const resource = itemAt(work2.resources, r, '194:20')
+    for (const h2 of failingNodes.items) {
+      if (size(resource.members) === 0 && isTired(work2, r, h2) && latest(work2, r, 'ClearFailures', h2) === null) {
+        const banned: number = resource.unique ? r : topOf(work2, r)
+        work2 = prefer(work2, banned, h2, negate(infinity), 'it failed there too often')
+      }
+    }
+    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '201:30').exclusive) {
+      if (!same(discovery, resource.discovery)) {
+        discovery = resource.discovery
+        isMarked = new List<boolean>(indices(work2.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
+      }
+      const scores = itemAt(work2.resources, r, '206:20').scores
+      const limited = new List<number | null>(
+        indices(scores).items.map(
+          h4 => itemAt(isMarked, h4, '207:25') || itemAt(scores, h4, '207:40') === null
+            ? itemAt(scores, h4, '207:63')
+            : negate(infinity)
+        ),
+      )
+      work2 = replaced(work2, r, limited, 'resource-discovery is exclusive')
+    }
+  }
+  return work2
+}

@@ -1,0 +1,67 @@
+// Written by `npm run gen` from spec/policy/simulation.mu. Do not edit.
+
+import { append, indices, size } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec } from '../../src/core/value.ts'
+import { infinity } from '../policy/scores.ts'
+
+/**
+ * Simulates the execution of a transition graph, as `crm_simulate --simulate` does: each action completes as soon as it starts.
+ * This is not a stage of `schedule`.
+ */
+
+const file = 'spec/policy/simulation.mu'
+const { itemAt, replaceAt, round } = partialOps(file)
+
+/**
+ * An action of the graph. `inputs` are the indices of the actions that it waits for, and `fails` injects a failure.
+ * (spec/policy/simulation.mu:7)
+ */
+export type Cue = Rec & {
+  readonly inputs: List<number>
+  readonly pseudo: boolean
+  readonly priority: number
+  readonly fails: boolean
+}
+
+export const CueShape: RecordShape = {
+  kind: 'record',
+  name: 'Cue',
+  tag: false,
+  fields: [
+    { name: 'inputs', shape: { kind: 'list', of: { kind: 'int' } } },
+    { name: 'pseudo', shape: { kind: 'bool' } },
+    { name: 'priority', shape: { kind: 'int' } },
+    { name: 'fails', shape: { kind: 'bool' } },
+  ],
+}
+
+/**
+ * The indices of the actions in execution order. The graph is scanned until no further action can run. A failure aborts the
+ * transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
+ * (spec/policy/simulation.mu:11)
+ */
+export function rehearsed(cues: List<Cue>): List<number> {
+  let over: List<boolean> = new List<boolean>(cues.items.map(() => false))
+  let waiting: List<number> = indices(cues)
+  let order: List<number> = List.of<number>()
+  let aborted: boolean = false as boolean
+  let before2: number = -1
+  for (let turn = 0; size(order) > before2; turn++) {
+    round(turn, 1000000, '17:3')
+    before2 = size(order)
+    for (const i of waiting.items) {
+      const cue = itemAt(cues, i, '20:17')
+      const urgent = cue.priority >= infinity
+      if ((urgent || cue.pseudo || !aborted) &&
+        cue.inputs.items.every(j => itemAt(over, j, '22:76') && (urgent || !itemAt(cues, j, '22:103').fails))) {
+        over = replaceAt(over, i, true, '23:9')
+        order = append(order, i)
+        aborted = aborted || cue.fails
+      }
+    }
+    waiting = new List<number>(waiting.items.filter(i2 => !itemAt(over, i2, '28:46')))
+  }
+  return order
+}

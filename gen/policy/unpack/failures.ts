@@ -1,0 +1,236 @@
+// Written by `npm run gen` from spec/policy/unpack/failures.mu. Do not edit.
+
+import { alter, concat, emptyMap, first, given, last, merge } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
+import type { Failures, Operation, Outcome } from '../../policy/cib.ts'
+import { plus } from '../../policy/scores.ts'
+import { type Work_, promoted, started, stopped, unpromoted } from '../../policy/state.ts'
+import { type Value, merged, nobody, time, word } from '../../policy/values.ts'
+
+/**
+ * Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
+ * and failure-timeout. A "remedy" is the effective on-fail value.
+ */
+
+const file = 'spec/policy/unpack/failures.mu'
+const { div, int, itemAt, max, sum } = partialOps(file)
+
+/** A fail count, and the time of the last failure. (spec/policy/unpack/failures.mu:109) */
+export type Count = Rec & { readonly count: number; readonly last: number }
+
+export const CountShape: RecordShape = {
+  kind: 'record',
+  name: 'Count',
+  tag: false,
+  fields: [{ name: 'count', shape: { kind: 'int' } }, { name: 'last', shape: { kind: 'int' } }],
+}
+
+const Count$ = maker<Count>('count', 'last')
+
+/**
+ * Ranks remedies; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
+ * reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
+ * (spec/policy/unpack/failures.mu:11)
+ */
+export function severity(remedy: string): number {
+  if (remedy === 'ignore') return 0
+  if (remedy === 'demote') return 1
+  if (remedy === 'restart') return 2
+  if (remedy === 'reset') return 3
+  if (remedy === 'container') return 4
+  if (remedy === 'ban') return 5
+  if (remedy === 'block') return 6
+  if (remedy === 'stop') return 7
+  if (remedy === 'standby') return 8
+  return 9
+}
+
+/**
+ * The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
+ * (spec/policy/unpack/failures.mu:25)
+ */
+export function valuesOf_(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
+  const resource = itemAt(work.resources, r, '26:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '27:15')
+  const about = alter(nobody, {
+    class: entry.class,
+    provider: entry.provider,
+    type: entry.type,
+    operation: task,
+    interval,
+  })
+  const own = given(
+    first(new List<Operation>(resource.operations.items.filter(o => o.name === task && o.interval === interval))),
+    it => it !== null ? merge(merged(it.blocks, about), it.values) : emptyMap<string, Value>(),
+  )
+  return merge(merged(work.cib.operationDefaults, about), own)
+}
+
+/**
+ * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
+ * (spec/policy/unpack/failures.mu:43)
+ */
+export function remedyOf(work: Work_, r: number, task: string, interval: number): string {
+  const configured = word(valuesOf_(work, r, task, interval), 'on-fail', '')
+  const fencing = work.options.fencing
+  const inherited: string = task === 'demote' ? ofPromoted(itemAt(work.resources, r, '46:55').operations) : ''
+  const forced = breaks(work, r, task, interval) && !itemAt(work.resources, r, '47:56').managed
+  const fallback = usualRemedy(work, r, task, interval)
+  if (fallback !== '' && (configured === '' && inherited === '' || configured === 'restart-container' || forced)) {
+    return fallback
+  }
+  if (task === 'stop') {
+    if (configured === 'ignore' || configured === 'nothing') {
+      return 'ignore'
+    }
+    if (configured === 'block') {
+      return 'block'
+    }
+    if (configured === 'restart' || configured === 'migrate') {
+      return configured === 'migrate' ? 'ban' : 'restart'
+    }
+    return fencing ? 'fence' : configured === 'fence' ? 'stop' : 'block'
+  }
+  const wanted: string = configured === '' ? inherited : configured
+  const demotes = task === 'promote' ||
+    itemAt(work.resources, r, '63:22').operations.items.some(
+      o => o.name === task && o.interval === interval && o.role === promoted && interval > 0
+    )
+  if (wanted === 'block') return 'block'
+  if (wanted === 'fence') return fencing ? 'fence' : 'stop'
+  if (wanted === 'standby') return 'standby'
+  if (wanted === 'ignore') return 'ignore'
+  if (wanted === 'nothing') return 'ignore'
+  if (wanted === 'migrate') return 'ban'
+  if (wanted === 'stop') return 'stop'
+  if (wanted === 'demote') return demotes ? 'demote' : 'restart'
+  return 'restart'
+}
+
+/**
+ * The default remedy for a resource in a container or a remote connection, or "" for other resources.
+ * (spec/policy/unpack/failures.mu:79)
+ */
+export function usualRemedy(work: Work_, r: number, task: string, interval: number): string {
+  return itemAt(work.resources, r, '80:6').container !== null
+    ? 'container'
+    : !breaks(work, r, task, interval) ? '' : itemAt(work.resources, r, '82:11').managed ? 'reset' : 'stop'
+}
+
+/**
+ * Whether the failure of this operation means that the connection to a remote node is lost.
+ * (spec/policy/unpack/failures.mu:86)
+ */
+export function breaks(work: Work_, r: number, task: string, interval: number): boolean {
+  const h = itemAt(work.resources, r, '86:72').connects
+  if (h !== null) return itemAt(work.hosts, h, '87:14').reach === 'Remote' &&
+    task !== 'start' &&
+    (task !== 'monitor' || interval > 0)
+  return false
+}
+
+/**
+ * The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
+ * (spec/policy/unpack/failures.mu:92)
+ */
+export function ofPromoted(operations: List<Operation>): string {
+  const policies = new List<string>(
+    operations.items.filter(
+      o => o.name === 'monitor' &&
+        o.interval > 0 &&
+        o.role === promoted &&
+        word(o.values, 'on-fail', 'demote') !== 'demote'
+    ).map(o => word(o.values, 'on-fail', '')),
+  )
+  return last(policies) ?? ''
+}
+
+/** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:105) */
+export function roleAfter(task: string, remedy: string): number {
+  return remedy === 'stop' ? stopped : task === 'promote' ? unpromoted : started
+}
+
+/**
+ * The total fail count of a resource on a node. For an anonymous clone it covers all instances.
+ * (spec/policy/unpack/failures.mu:112)
+ */
+export function failuresOn(work: Work_, r: number, h: number): Count {
+  const resource = itemAt(work.resources, r, '113:18')
+  const mine = new List<Failures>(
+    itemAt(work.cib.nodes, h, '116:14').failures.items.filter(
+      f => f.name === resource.name && (!resource.unique || f.number === resource.number)
+    ),
+  )
+  let count: number = 0
+  for (const f2 of mine.items) {
+    count = plus(count, f2.count)
+  }
+  return Count$({
+    count,
+    last: max(concat(List.of<number>(0), new List<number>(mine.items.map(f3 => f3.last ?? 0))), '121:36'),
+  })
+}
+
+/**
+ * The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
+ * (spec/policy/unpack/failures.mu:125)
+ */
+export function timeoutOf(work: Work_, r: number): number {
+  const resource = itemAt(work.resources, r, '126:18')
+  const ms: number = resource.pause > 0 ? resource.pause : time(resource.meta, 'failure-timeout', 0)
+  return div(int(ms + 500, '128:11'), 1000, '128:10')
+}
+
+/**
+ * Whether a resource has reached its migration-threshold on a node. Except in bundles, failures of the resources inside it count
+ * too. (spec/policy/unpack/failures.mu:133)
+ */
+export function isTired(work: Work_, r: number, h: number): boolean {
+  const resource = itemAt(work.resources, r, '134:18')
+  if (resource.threshold === 0 || resource.ignoresFailures) {
+    return false
+  }
+  const all = resource.bundle === null ? concat(List.of<number>(r), resource.contents) : List.of<number>(r)
+  const count = sum(all.items.map(i => unexpired(work, i, h, timeoutOf(work, i)).count), '137:15')
+  return count > 0 && count >= resource.threshold
+}
+
+/**
+ * The fail count after applying failure-timeout. A failure with on-fail=block never expires.
+ * (spec/policy/unpack/failures.mu:142)
+ */
+export function unexpired(work: Work_, r: number, h: number, timeout: number): Count {
+  const all = failuresOn(work, r, h)
+  const expired = timeout > 0 && all.last > 0 && work.cib.now > int(all.last + timeout, '144:65') && !blocks(work, r, h)
+  return expired ? Count$({ count: 0, last: 0 }) : all
+}
+
+/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:149) */
+export function blocks(work: Work_, r: number, h: number): boolean {
+  const blocking = new List<Operation>(
+    itemAt(work.resources, r, '150:30').operations.items.filter(o => word(o.values, 'on-fail', '') === 'block'),
+  )
+  return blocking.items.some(
+    o2 => recorded(work, r, h).items.some(
+      f => o2.name === f.task && o2.interval === f.interval && (f.latest || f.code !== f.expected)
+    )
+  )
+}
+
+/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:157) */
+export function recorded(work: Work_, r: number, h: number): List<Outcome> {
+  const resource = itemAt(work.resources, r, '158:18')
+  const p = itemAt(work.cib.nodes, h, '159:16').peer
+  if (p === null) return List.of<Outcome>()
+  const outcomes = first(
+    new List<List<Outcome>>(
+      p.histories.items.filter(
+        history => history.name === resource.name && (!resource.unique || history.number === resource.number)
+      ).map(history => history.outcomes),
+    ),
+  )
+  if (outcomes !== null) return outcomes
+  return List.of<Outcome>()
+}

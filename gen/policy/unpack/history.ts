@@ -1,0 +1,672 @@
+// Written by `npm run gen` from spec/policy/unpack/history.mu. Do not edit.
+
+import {
+  alter,
+  append,
+  concat,
+  emptySet,
+  first,
+  given,
+  has,
+  includes,
+  indices,
+  negate,
+  only,
+  put,
+  size,
+  sortBy,
+  toSet,
+  union,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, maker, setOf } from '../../../src/core/value.ts'
+import { act, plain, recurring } from '../../policy/actions/actions.ts'
+import { prefer } from '../../policy/assign/node-scores.ts'
+import type { History, Operation, Outcome, ResourceEntry } from '../../policy/cib.ts'
+import { infinity } from '../../policy/scores.ts'
+import {
+  type Resource,
+  WorkShape,
+  type Work_,
+  allNamed,
+  current,
+  nothing,
+  promoted,
+  started,
+  stopped,
+  topOf,
+  unknown_,
+} from '../../policy/state.ts'
+import { runsOn } from '../../policy/unpack/migrations.ts'
+import { type Reading_, isProbe, read } from '../../policy/unpack/operations.ts'
+import { remedied, withLoss } from '../../policy/unpack/recovery.ts'
+import { containerOf, heard, legible, reached, withConnections, withFormerGuests } from '../../policy/unpack/remotes.ts'
+import { withResource } from '../../policy/unpack/resources.ts'
+import { type Block, score } from '../../policy/values.ts'
+
+/**
+ * Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
+ * This implements "Resource History" in Pacemaker Explained, the matching of anonymous clone instances to history, and
+ * stop-orphan-resources. outcomes.mu interprets the individual entries.
+ */
+
+const file = 'spec/policy/unpack/history.mu'
+const { int, itemAt, nested, replaceAt, round } = partialOps(file)
+
+/** spec/policy/unpack/history.mu:107 */
+export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
+
+export const FoundShape: RecordShape = {
+  kind: 'record',
+  name: 'Found',
+  tag: false,
+  fields: [{ name: 'work', shape: WorkShape }, { name: 'resource', shape: { kind: 'option', of: { kind: 'int' } } }],
+}
+
+const Found$ = maker<Found>('work', 'resource')
+const ResourceEntry$ = maker<ResourceEntry>(
+  'name',
+  'sort',
+  'parent',
+  'members',
+  'class',
+  'provider',
+  'type',
+  'meta',
+  'operations',
+)
+const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
+
+/**
+ * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
+ * locks are disabled. (spec/policy/unpack/history.mu:19)
+ */
+export function withHistory(work: Work_): Work_ {
+  let work2: Work_ = work
+  let unread: List<number> = new List<number>(
+    sortBy(indices(work2.cib.nodes).items, h => [score(itemAt(work2.hosts, h, '21:61').attributes, '#state', 0)]),
+  )
+  work2 = alter(work2, {
+    losses: new List<number>(unread.items.filter(h2 => itemAt(work2.hosts, h2, '22:43').cause !== null)),
+  })
+  let more: boolean = true as boolean
+  for (let turn = 0; more; turn++) {
+    round(turn, 1000, '25:3')
+    more = false as boolean
+    for (const h3 of unread.items) {
+      const readable: boolean = (itemAt(work2.hosts, h3, '29:12').reach === 'Member'
+        ? work2.options.fencing || work2.options.shutdownLock !== null || itemAt(work2.hosts, h3, '30:77').online
+        : legible(work2, h3)) as boolean
+      if (readable && itemAt(work2.cib.nodes, h3, '32:23').peer !== null) {
+        work2 = withNode(work2, h3)
+        unread = new List<number>(unread.items.filter(o => o !== h3))
+        more = true as boolean
+      }
+    }
+  }
+  if (work2.options.fencing) {
+    for (const h4 of unread.items) {
+      work2 = withNode(work2, h4)
+    }
+    unread = new List<number>(unread.items.filter(h5 => itemAt(work2.cib.nodes, h5, '41:40').peer === null))
+  }
+  for (const c of work2.broken.items) {
+    work2 = stoppedWhere(work2, c)
+  }
+  work2 = withConnections(withAbsences(work2), unread)
+  return work2
+}
+
+/** Schedules a stop of a container on its current node. (spec/policy/unpack/history.mu:49) */
+export function stoppedWhere(work: Work_, container: number): Work_ {
+  const h = current(work, container)
+  if (h !== null) return act(work, container, plain('Stop'), h, false).work
+  return work
+}
+
+/** spec/policy/unpack/history.mu:54 */
+export function withNode(given2: Work_, h: number): Work_ {
+  const p = itemAt(given2.cib.nodes, h, '54:48').peer
+  if (p === null) return given2
+  return withHistories(
+    itemAt(given2.hosts, h, '57:22').reach === 'Member' ? given2 : heard(reached(given2, h), h),
+    h,
+    p.histories,
+  )
+}
+
+/**
+ * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
+ * (spec/policy/unpack/history.mu:61)
+ */
+export function withHistories(work: Work_, h: number, histories: List<History>): Work_ {
+  let work2: Work_ = work
+  let absent: List<number> = List.of<number>()
+  const failing = setOf<string>(itemAt(work2.cib.nodes, h, '63:35').failures.items.map(f => f.name))
+  for (const history of histories.items) {
+    const named = allNamed(work2, history.name)
+    if (size(named) === 1 &&
+      isNegativeProbe(history.outcomes) &&
+      !has(failing, history.name) &&
+      isUnremarkable(itemAt(work2.resources, itemAt(named, 0, '69:41'), '69:26'), history)) {
+      absent = append(absent, itemAt(named, 0, '70:32'))
+    } else if (size(history.outcomes) !== 0) {
+      work2 = withOne(work2, h, history)
+    }
+  }
+  work2 = alter(work2, {
+    hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '75:3'), { absent: toSet(absent) }), '75:3'),
+  })
+  work2 = withFormerGuests(work2)
+  return work2
+}
+
+/**
+ * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
+ * (spec/policy/unpack/history.mu:80)
+ */
+export function isNegativeProbe(outcomes: List<Outcome>): boolean {
+  return size(outcomes) === 1 && outcomes.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
+}
+
+/**
+ * Whether a negative probe would change nothing about a resource except to mark it as probed.
+ * (spec/policy/unpack/history.mu:84)
+ */
+export function isUnremarkable(resource: Resource, history: History): boolean {
+  return resource.sort === 'Primitive' &&
+    resource.unique &&
+    resource.number === history.number &&
+    resource.next === resource.target &&
+    !resource.failed &&
+    resource.migration === null &&
+    size(resource.contents) === 0
+}
+
+/** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:94) */
+export function withAbsences(given2: Work_): Work_ {
+  const hosts = setOf<number>(
+    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '95:55').absent) !== 0),
+  )
+  if (size(hosts) === 0) {
+    return given2
+  }
+  return alter(given2, {
+    resources: new List<Resource>(
+      indices(given2.resources).items.map(
+        r => alter(itemAt(given2.resources, r, '99:7'), {
+          probed: union(
+            itemAt(given2.resources, r, '100:17').probed,
+            only(hosts, h2 => has(itemAt(given2.hosts, h2, '100:75').absent, r)),
+          ),
+        })
+      ),
+    ),
+  })
+}
+
+/**
+ * Reads one resource's history on a node, and creates an orphan if no resource matches it.
+ * (spec/policy/unpack/history.mu:110)
+ */
+export function withOne(given2: Work_, h: number, history: History): Work_ {
+  const found = find(given2, h, history)
+  const known = given(found.resource, it => it !== null ? found : unconfigured(found.work, history))
+  const r = known.resource
+  if (r !== null) return withOutcomes(known.work, r, h, history)
+  return known.work
+}
+
+/**
+ * The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
+ * (spec/policy/unpack/history.mu:123)
+ */
+export function find(work: Work_, h: number, history: History): Found {
+  const named = new List<number>(
+    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '124:62').members) === 0),
+  )
+  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '125:53').unique)))
+  if (anonymous !== null) return called(
+    given(
+      itemAt(work.resources, anonymous, '129:15').bundle,
+      it =>
+        it !== null
+          ? Found$({
+              work,
+              resource: first(
+                new List<number>(
+                  itemAt(work.resources, it, '133:57').replicas.items.filter(p => p.host === h).map(
+                    p => p.instance ?? anonymous
+                  ),
+                ),
+              ),
+            })
+          : instanceOn(work, topOf(work, anonymous), h, history.name),
+    ),
+    history,
+  )
+  return Found$({
+    work,
+    resource: first(
+      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '139:71').number === history.number)),
+    ),
+  })
+}
+
+/**
+ * Records the instance number that history uses, if it differs from the instance's own.
+ * (spec/policy/unpack/history.mu:144)
+ */
+export function called(given2: Found, history: History): Found {
+  let work: Work_ = given2.work
+  const r = given2.resource
+  matched: {
+    if (r !== null) {
+      if (itemAt(work.resources, r, '146:36').number !== history.number) {
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            r,
+            alter(itemAt(work.resources, r, '147:5'), { renamed: true }),
+            '147:5',
+          ),
+        })
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            r,
+            alter(itemAt(work.resources, r, '148:5'), { alias: history.number }),
+            '148:5',
+          ),
+        })
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  return Found$({ work, resource: given2.resource })
+}
+
+/**
+ * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
+ * from the first inactive instance, or else from a new orphan instance. (spec/policy/unpack/history.mu:155)
+ */
+export function instanceOn(given2: Work_, clone: number, h: number, name2: string): Found {
+  let inactive: number | null = null as number | null
+  let here: number | null = null as number | null
+  let skip: boolean = false as boolean
+  for (const i of itemAt(given2.resources, clone, '159:12').members.items) {
+    if (here === null && !isBeside(itemAt(given2.resources, i, '160:38'), h, inactive !== null)) {
+      const r = memberNamed(given2, i, name2)
+      const at2 = seenOn(given2, i)
+      if (size(at2) !== 0) {
+        if (itemAt(at2, 0, '164:12') === h) {
+          if (size(itemAt(given2.resources, r, '165:14').active) === 0) {
+            here = r
+          } else {
+            skip = true as boolean
+          }
+        }
+      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '167:55').blocked) {
+        if ((itemAt(given2.resources, r, '168:12').pendingAt ?? h) === h) {
+          inactive = r
+        }
+      }
+    }
+  }
+  const chosen: number | null = (here === null && !skip ? inactive : here) as number | null
+  const host = itemAt(given2.hosts, h, '173:14')
+  const needsOrphan: boolean = chosen !== null
+    ? itemAt(given2.resources, chosen, '176:7').needs !== 'Fencing' &&
+        (!host.online || host.unclean) &&
+        host.reach !== 'Guest' &&
+        size(
+          new List<number>(
+            itemAt(given2.resources, clone, '179:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '179:71').removed
+            ),
+          ),
+        ) !==
+          size(given2.hosts)
+    : true
+  if (!needsOrphan) {
+    return Found$({ work: given2, resource: chosen })
+  }
+  const entry = itemAt(
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '184:35').entry, '184:15').members,
+    0,
+    '184:15',
+  )
+  const made = size(given2.resources)
+  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '186:64').members), true)
+  return Found$({ work, resource: memberNamed(work, made, name2) })
+}
+
+/**
+ * Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
+ * `found`. (spec/policy/unpack/history.mu:192)
+ */
+export function isBeside(instance: Resource, h: number, found: boolean): boolean {
+  return size(instance.members) === 0 &&
+    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '194:81') !== h)
+}
+
+/** spec/policy/unpack/history.mu:196 */
+export function memberNamed(work: Work_, r: number, name2: string): number {
+  return size(itemAt(work.resources, r, '197:6').members) === 0
+    ? r
+    : first(
+        new List<number>(
+          itemAt(work.resources, r, '198:26').members.items.filter(
+            m => itemAt(work.resources, m, '198:58').name === name2
+          ),
+        ),
+      ) ??
+        r
+}
+
+/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:201) */
+export function seenOn(work: Work_, r: number): List<number> {
+  return nested(
+    () => {
+      const resource = itemAt(work.resources, r, '202:18')
+      if (size(resource.members) === 0) {
+        const h = resource.pendingAt
+        if (h !== null) {
+          if (!includes(resource.active, h)) {
+            return append(resource.active, h)
+          }
+        }
+        {
+          return resource.active
+        }
+      }
+      let all: List<number> = List.of<number>()
+      for (const m of resource.members.items) {
+        all = concat(all, seenOn(work, m))
+      }
+      return all
+    },
+    '201:1',
+  )
+}
+
+/**
+ * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
+ * stop-orphan-resources is false. (spec/policy/unpack/history.mu:216)
+ */
+export function unconfigured(given2: Work_, history: History): Found {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '217:49').members) !== 0)) {
+    return Found$({ work: given2, resource: null })
+  }
+  let work: Work_ = given2
+  const entry = ResourceEntry$({
+    name: history.name,
+    sort: 'Primitive',
+    parent: null,
+    members: List.of<number>(),
+    class: history.class,
+    provider: history.provider,
+    type: history.type,
+    meta: List.of<Block>(),
+    operations: List.of<Operation>(),
+  })
+  if (!has(work.entries, history.name)) {
+    const key = history.name
+    work = alter(work, { entries: put(work.entries, key, size(work.cib.resources)) })
+  }
+  work = alter(work, { namesakes: append(work.namesakes, nothing) })
+  work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
+  const r2 = size(work.resources)
+  work = withResource(work, size(work.cib.resources) - 1, null, history.number, true)
+  const h = itemAt(work.resources, r2, '237:6').connects
+  if (h !== null) {
+    work = alter(work, {
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '237:46'), { shutdown: true }), '237:46'),
+    })
+  } else {}
+  if (work.options.stopRemoved) {
+    work = prefer(work, r2, null, negate(infinity), 'it is not configured any more')
+  } else {
+    work = alter(work, {
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '241:5'), { managed: false }), '241:5'),
+    })
+  }
+  return Found$({ work, resource: r2 })
+}
+
+/**
+ * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
+ * (spec/policy/unpack/history.mu:247)
+ */
+export function withOutcomes(work: Work_, r: number, h: number, history: History): Work_ {
+  let work2: Work_ = work
+  const before2 = itemAt(work2.resources, r, '248:16').role
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '249:3'), { role: unknown_ }), '249:3'),
+  })
+  let reading: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
+  for (const o of history.outcomes.items) {
+    reading = read(reading, o)
+  }
+  work2 = withMonitors(reading.work, r, h, history.outcomes)
+  work2 = withState(work2, r, h, reading.remedy)
+  const target = itemAt(work2.resources, r, '254:16').target
+  const next = itemAt(work2.resources, r, '255:14').next
+  if (target !== unknown_ && (next === unknown_ || target < next)) {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '256:65'), { next: target }), '256:65'),
+    })
+  }
+  if (before2 > itemAt(work2.resources, r, '257:15').role) {
+    work2 = alter(work2, {
+      resources: replaceAt(
+        work2.resources,
+        r,
+        alter(itemAt(work2.resources, r, '257:40'), { role: before2 }),
+        '257:40',
+      ),
+    })
+  }
+  return work2
+}
+
+/**
+ * Creates optional actions for the recurring monitors that have been running since the last start.
+ * (spec/policy/unpack/history.mu:261)
+ */
+export function withMonitors(work: Work_, r: number, h: number, outcomes: List<Outcome>): Work_ {
+  let work2: Work_ = work
+  if (!itemAt(work2.hosts, h, '262:10').online) {
+    return work2
+  }
+  const since = sinceStart(outcomes)
+  for (const i of indices(outcomes).items) {
+    const o = itemAt(outcomes, i, '265:13')
+    if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
+      work2 = act(work2, r, recurring(o.interval), h, true).work
+    }
+  }
+  return work2
+}
+
+/**
+ * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
+ * monitor implies one. (spec/policy/unpack/history.mu:274)
+ */
+export function sinceStart(outcomes: List<Outcome>): number {
+  let stop: number = -1
+  let start: number = -1
+  let monitor: number = -1
+  let change: number = -1
+  for (const i of indices(outcomes).items) {
+    const o = itemAt(outcomes, i, '280:13')
+    if (o.task === 'stop' && o.status === 0) {
+      stop = i
+    } else if (o.task === 'start' || o.task === 'migrate_from') {
+      start = i
+    } else if (monitor <= stop && o.task === 'monitor') {
+      if (o.code === 0 || o.code === 8) {
+        monitor = i
+      }
+    } else if (o.task === 'promote' || o.task === 'demote') {
+      change = i
+    }
+  }
+  const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
+  return begin < stop ? Math.max(begin, int(stop + 1, '292:42')) : begin
+}
+
+/**
+ * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
+ * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:297)
+ */
+export function withState(work: Work_, r: number, h: number, onFail: string): Work_ {
+  let work2: Work_ = work
+  const host = itemAt(work2.hosts, h, '298:14')
+  const isActive = itemAt(work2.resources, r, '299:18').role > stopped
+  if (itemAt(work2.resources, r, '300:6').role !== unknown_) {
+    work2 = withProbe(work2, r, h)
+  }
+  if (isActive && !host.online && !host.maintenance && itemAt(work2.resources, r, '301:64').managed) {
+    work2 = withLoss(work2, r, h)
+  }
+  const remedy: string = itemAt(work2.hosts, h, '304:19').unclean ? 'ignore' : onFail
+  work2 = remedied(work2, r, h, remedy, isActive)
+  const n = itemAt(work2.resources, r, '306:6').connects
+  matched: {
+    if (n !== null) {
+      if (itemAt(work2.resources, r, '306:48').failed && itemAt(work2.hosts, n, '306:77').unclean) {
+        work2 = alter(work2, {
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '307:5'), { heard: true }), '307:5'),
+        })
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  if (isActive) {
+    work2 = runsOn(onFail === 'ignore' ? withImportance(work2, r, h) : work2, r, h)
+    if (remedy !== 'ignore') {
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '312:7'), { failed: true }), '312:7'),
+      })
+      if (remedy !== 'demote' && remedy !== 'block') {
+        work2 = alter(work2, {
+          resources: replaceAt(
+            work2.resources,
+            r,
+            alter(itemAt(work2.resources, r, '313:53'), { stops: true }),
+            '313:53',
+          ),
+        })
+      }
+    }
+  } else {
+    for (const a of itemAt(work2.acts, r, '316:14').items) {
+      if (itemAt(work2.actions, a, '317:10').task === 'Stop' && itemAt(work2.actions, a, '317:43').host === h) {
+        work2 = alter(work2, {
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '318:9'), { optional: true }), '318:9'),
+        })
+      }
+    }
+    if (itemAt(work2.resources, r, '321:8').alias !== null && itemAt(work2.resources, r, '321:44').number !== null) {
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '322:7'), { renamed: false }),
+          '322:7',
+        ),
+      })
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '323:7'), { alias: null }), '323:7'),
+      })
+    }
+  }
+  work2 = given(
+    itemAt(work2.resources, r, '326:17').migration,
+    it =>
+      it !== null && (it.source === h &&
+        itemAt(work2.resources, r, '327:37').role === stopped &&
+        size(itemAt(work2.resources, r, '327:75').active) !== 0)
+        ? withRole(work2, r, started)
+        : work2,
+  )
+  return work2
+}
+
+/**
+ * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
+ * count for the node of its container. (spec/policy/unpack/history.mu:335)
+ */
+export function withImportance(work: Work_, r: number, h: number): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '336:18')
+  if (resource.priority === 0) {
+    return work2
+  }
+  const nodes = given(
+    containerOf(work2, h),
+    it => it !== null ? itemAt(work2.resources, it, '339:16').active : List.of<number>(h),
+  )
+  for (const n of nodes.items) {
+    work2 = alter(work2, {
+      hosts: replaceAt(
+        work2.hosts,
+        n,
+        alter(itemAt(work2.hosts, n, '343:5'), {
+          importance: int(
+            int(itemAt(work2.hosts, n, '344:7').importance + resource.priority, '344:7') +
+              (resource.role === promoted ? 1 : 0),
+            '344:7',
+          ),
+        }),
+        '343:5',
+      ),
+    })
+  }
+  return work2
+}
+
+/** spec/policy/unpack/history.mu:348 */
+export function withRole(work: Work_, r: number, role: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '348:52'), { role }), '348:52'),
+  })
+  return work2
+}
+
+/**
+ * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
+ * (spec/policy/unpack/history.mu:351)
+ */
+export function withProbe(work: Work_, r: number, h: number): Work_ {
+  return nested(
+    () => {
+      let work2: Work_ = work
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '352:3'), {
+            probed: union(itemAt(work2.resources, r, '352:31').probed, setOf<number>([h])),
+          }),
+          '352:3',
+        ),
+      })
+      work2 = given(
+        itemAt(work2.resources, r, '353:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '354:23').unique ? withProbe(work2, it, h) : work2,
+      )
+      return work2
+    },
+    '351:1',
+  )
+}

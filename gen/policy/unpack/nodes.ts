@@ -1,0 +1,206 @@
+// Written by `npm run gen` from spec/policy/unpack/nodes.mu. Do not edit.
+
+import { alter, emptySet, has, merge } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedMap, compare, maker, mapOf } from '../../../src/core/value.ts'
+import type { Cause } from '../../policy/actions/causes.ts'
+import type { Cib, NodeEntry, Peer, ResourceEntry } from '../../policy/cib.ts'
+import type { Host, Options, Reach } from '../../policy/state.ts'
+import { type Value, merged, nobody, room, score, truth, word } from '../../policy/values.ts'
+
+/**
+ * Determines whether each cluster node is online, pending, in standby, shutting down or unclean, from its `node_state` and
+ * attributes. This implements "Node State" in Pacemaker Explained, with startup-fencing and node-pending-timeout. remotes.mu
+ * does the same for remote and guest nodes.
+ */
+
+const file = 'spec/policy/unpack/nodes.mu'
+const { int, itemAt } = partialOps(file)
+
+const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
+const Host$ = maker<Host>(
+  'name',
+  'reach',
+  'connection',
+  'closed',
+  'importance',
+  'score',
+  'attributes',
+  'online',
+  'unclean',
+  'cause',
+  'shutdown',
+  'standby',
+  'failStandby',
+  'maintenance',
+  'pending',
+  'heard',
+  'fenced',
+  'renewed',
+  'maintained',
+  'absent',
+  'load',
+  'free',
+)
+const Inquorate$ = maker<Cause>('kind')
+const ControllerDown$ = maker<Cause>('kind')
+const NeverSeen$ = maker<Cause>('kind')
+const Rejected$ = maker<Cause>('kind')
+const Requested$ = maker<Cause>('kind')
+const JoinTimedOut$ = maker<Cause>('kind')
+const Departed$ = maker<Cause>('kind')
+const UnknownState$ = maker<Cause>('kind')
+
+/** spec/policy/unpack/nodes.mu:10 */
+export function hostsOf(cib: Cib, options: Options): List<Host> {
+  return new List<Host>(cib.nodes.items.map(n => hostOf(cib, options, n)))
+}
+
+/**
+ * Whether a node is a satellite: a remote node without a connection resource, which is an extension of Muster. It joins, leaves
+ * and is lost like a cluster node, but does not run fence devices. (spec/policy/unpack/nodes.mu:14)
+ */
+export function isSatellite(node: NodeEntry): boolean {
+  return node.permanent.items.some(block => has(block.values, '#satellite'))
+}
+
+/**
+ * A node's attributes; transient ones override permanent ones. A satellite's `#kind` is set to remote only here. Its CIB entry
+ * has another kind, so that a release without satellites fences it as a lost cluster node instead of assuming that it is
+ * stopped. (spec/policy/unpack/nodes.mu:19)
+ */
+export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
+  const all = merge(merged(node.permanent, nobody), merged(node.transient, nobody))
+  const remote = Value$({ text: 'remote', truth: null, score: null, ms: null, number: null, thousandths: null })
+  return isSatellite(node) ? merge(all, mapOf<string, Value>([['#kind', remote]])) : all
+}
+
+/** spec/policy/unpack/nodes.mu:25 */
+export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
+  const attributes = attributesOf(n)
+  const reach: Reach = (isSatellite(n) ? 'Member' : reachOf(word(attributes, '#kind', 'cluster'))) as Reach
+  const fresh = Host$({
+    name: n.name,
+    reach,
+    connection: null,
+    closed: reach === 'Guest' && cib.resources.items.some(e => e.name === n.name && inBundle(cib, e)),
+    importance: 0,
+    score: score(attributes, '#score', 0),
+    attributes,
+    online: false,
+    unclean: options.startupFencing && reach === 'Member',
+    cause: null,
+    shutdown: false,
+    standby: false,
+    failStandby: false,
+    maintenance: false,
+    pending: false,
+    heard: false,
+    fenced: compare(word(attributes, '#fenced', '0'), '0') > 0,
+    renewed: false,
+    maintained: false,
+    absent: emptySet<number>(),
+    load: 0,
+    free: room(attributes),
+  })
+  const p = n.peer
+  if (p !== null) {
+    if (reach === 'Member') {
+      return seen(cib, options, fresh, p)
+    }
+  }
+  {
+    return fresh
+  }
+}
+
+/** spec/policy/unpack/nodes.mu:59 */
+export function inBundle(cib: Cib, e: ResourceEntry): boolean {
+  const p = e.parent
+  if (p !== null) return itemAt(cib.resources, p, '60:14').sort === 'Bundle'
+  return false
+}
+
+/** spec/policy/unpack/nodes.mu:64 */
+export function reachOf(kind: string): Reach {
+  return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
+}
+
+/**
+ * Applies a cluster node's `node_state`. With no-quorum-policy=fence, the online nodes of an inquorate partition are unclean.
+ * (spec/policy/unpack/nodes.mu:67)
+ */
+export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
+  const host = alter(fresh, {
+    unclean: false,
+    shutdown: word(fresh.attributes, 'shutdown', '0') !== '0',
+    standby: truth(fresh.attributes, 'standby', false),
+    maintenance: truth(fresh.attributes, 'maintenance', false),
+  })
+  const found = options.fencing ? withFencing(cib, options, host, p) : withoutFencing(host, p)
+  return found.online && !options.quorate && options.policy === 'FenceAll'
+    ? unclean(found, Inquorate$({ kind: 'Inquorate' }))
+    : found
+}
+
+/** The state of a node when fencing is disabled. (spec/policy/unpack/nodes.mu:80) */
+export function withoutFencing(host: Host, p: Peer): Host {
+  if (p.member <= 0) {
+    return host
+  }
+  if (p.online > 0) {
+    return alter(host, { online: p.join === 'member' })
+  }
+  return p.expected === 'member' && !host.shutdown ? unclean(host, ControllerDown$({ kind: 'ControllerDown' })) : host
+}
+
+/**
+ * The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
+ * joining is pending. (spec/policy/unpack/nodes.mu:88)
+ */
+export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
+  if (host.shutdown) {
+    return alter(host, { online: p.online > 0 })
+  }
+  if (p.member < 0) {
+    return unclean(host, NeverSeen$({ kind: 'NeverSeen' }))
+  }
+  const seen2 = alter(host, { online: p.member > 0 })
+  const terminate = truth(host.attributes, 'terminate', compare(word(host.attributes, 'terminate', '0'), '0') > 0)
+  if (p.join === 'nack' || p.join === 'banned') {
+    return unclean(seen2, Rejected$({ kind: 'Rejected' }))
+  }
+  if (terminate) {
+    return p.member <= 0 && p.online <= 0 && p.join === 'down'
+      ? seen2
+      : unclean(seen2, Requested$({ kind: 'Requested' }))
+  }
+  if ((p.expected ?? 'down') === 'down') {
+    const late = options.pending > 0 &&
+      p.member > 0 &&
+      p.online <= 0 &&
+      cib.now >= int(p.member + options.pending, '98:86')
+    if (late) {
+      return unclean(seen2, JoinTimedOut$({ kind: 'JoinTimedOut' }))
+    }
+    const joining = p.member > 0 || p.online > 0
+    return alter(seen2, { standby: seen2.standby || joining, pending: joining })
+  }
+  if (p.member <= 0) {
+    return unclean(seen2, Departed$({ kind: 'Departed' }))
+  }
+  if (p.online <= 0) {
+    return unclean(seen2, ControllerDown$({ kind: 'ControllerDown' }))
+  }
+  if (p.join === 'member') {
+    return seen2
+  }
+  return p.join === 'pending' || p.join === 'down'
+    ? alter(seen2, { standby: true, pending: true })
+    : unclean(seen2, UnknownState$({ kind: 'UnknownState' }))
+}
+
+/** Marks a node as unclean, keeping the first cause. (spec/policy/unpack/nodes.mu:112) */
+export function unclean(host: Host, cause: Cause): Host {
+  return alter(host, { unclean: true, cause: host.cause ?? cause })
+}

@@ -1,0 +1,168 @@
+// Written by `npm run gen` from spec/policy/unpack/recovery.mu. Do not edit.
+
+import { alter, append, given, negate } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { maker } from '../../../src/core/value.ts'
+import { act, plain } from '../../policy/actions/actions.ts'
+import type { Cause } from '../../policy/actions/causes.ts'
+import { prefer } from '../../policy/assign/node-scores.ts'
+import { infinity } from '../../policy/scores.ts'
+import { type Work_, stopped } from '../../policy/state.ts'
+import { lost } from '../../policy/unpack/remotes.ts'
+
+/**
+ * Carries out the recovery that on-fail prescribes for a failure found in history (a "remedy", see failures.mu), and marks for
+ * fencing the offline nodes on which resources are still active.
+ */
+
+const file = 'spec/policy/unpack/recovery.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+const FailedThere$ = maker<Cause>('kind', 'resource')
+const ConnectionFailed$ = maker<Cause>('kind')
+const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
+
+/**
+ * Applies a remedy to resource `r` on node `h`. `isActive` means that history shows it as active there.
+ * (spec/policy/unpack/recovery.mu:11)
+ */
+export function remedied(work: Work_, r: number, h: number, remedy: string, isActive: boolean): Work_ {
+  let work2: Work_ = work
+  if (remedy === 'demote') {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '14:7'), { failed: true }), '14:7'),
+    })
+    work2 = act(work2, r, plain('Demote'), h, false).work
+  } else if (remedy === 'fence') {
+    work2 = lost(work2, h, FailedThere$({ kind: 'FailedThere', resource: r }))
+  } else if (remedy === 'reset') {
+    work2 = disconnected(work2, r, h, isActive)
+  } else if (remedy === 'container') {
+    work2 = contained(work2, r, h, isActive)
+  } else if (remedy === 'standby') {
+    work2 = alter(work2, {
+      hosts: replaceAt(
+        work2.hosts,
+        h,
+        alter(itemAt(work2.hosts, h, '20:35'), { standby: true, failStandby: true }),
+        '20:18',
+      ),
+    })
+  } else if (remedy === 'block') {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '22:7'), { managed: false }), '22:7'),
+    })
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '23:7'), { blocked: true }), '23:7'),
+    })
+  } else if (remedy === 'ban') {
+    work2 = prefer(work2, r, h, negate(infinity), 'it failed there')
+  } else if (remedy === 'stop') {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '26:15'), { next: stopped }), '26:15'),
+    })
+  } else if (remedy === 'restart') {
+    if (isActive) {
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '29:9'), { failed: true }), '29:9'),
+      })
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:9'), { stops: true }), '30:9'),
+      })
+      work2 = act(work2, r, plain('Stop'), h, false).work
+    }
+  } else {
+    // all is well
+  }
+  return work2
+}
+
+/**
+ * Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
+ * reconnect_interval. (spec/policy/unpack/recovery.mu:40)
+ */
+export function disconnected(work: Work_, r: number, h: number, isActive: boolean): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '41:3'), { failed: true }), '41:3'),
+  })
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { stops: true }), '42:3'),
+  })
+  const n = itemAt(work2.resources, r, '43:6').connects
+  matched: {
+    if (n !== null) {
+      if (work2.options.fencing &&
+        itemAt(work2.hosts, n, '45:9').reach === 'Remote' &&
+        !itemAt(work2.hosts, n, '46:13').fenced) {
+        work2 = lost(work2, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  if (isActive) {
+    work2 = act(work2, r, plain('Stop'), h, false).work
+  }
+  if (itemAt(work2.resources, r, '50:6').pause > 0) {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '50:36'), { next: stopped }), '50:36'),
+    })
+  }
+  return work2
+}
+
+/** Recovers a resource by restarting its container. (spec/policy/unpack/recovery.mu:54) */
+export function contained(work: Work_, r: number, h: number, isActive: boolean): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '55:3'), { failed: true }), '55:3'),
+  })
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '56:3'), { stops: true }), '56:3'),
+  })
+  work2 = given(
+    itemAt(work2.resources, r, '57:17').container,
+    it =>
+      it !== null
+        ? itemAt(work2.resources, r, '59:10').bundle !== null
+            ? alter(work2, { broken: append(work2.broken, it) })
+            : act(work2, it, plain('Stop'), h, false).work
+        : isActive ? act(work2, r, plain('Stop'), h, false).work : work2,
+  )
+  return work2
+}
+
+/**
+ * Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
+ * if fencing is enabled. (spec/policy/unpack/recovery.mu:67)
+ */
+export function withLoss(work: Work_, r: number, h: number): Work_ {
+  let work2: Work_ = work
+  const it = itemAt(work2.hosts, h, '68:9').reach
+  if (it === 'Guest') {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '70:7'), { failed: true }), '70:7'),
+    })
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:7'), { stops: true }), '71:7'),
+    })
+    work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
+  } else {
+    if (work2.options.fencing) {
+      const fails: boolean = given(
+        itemAt(work2.hosts, h, '76:27').connection,
+        it2 => it2 !== null ? itemAt(work2.resources, it2, '77:22').failed : true,
+      )
+      if (!fails) {
+        work2 = alter(work2, {
+          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '81:24'), { heard: false }), '81:24'),
+        })
+      }
+      work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))
+    }
+  }
+  return work2
+}

@@ -1,0 +1,315 @@
+// Written by `npm run gen` from spec/policy/unpack/remotes.mu. Do not edit.
+
+import { alter, append, given, has, includes, indices, negate, pairs, size, take } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, compare } from '../../../src/core/value.ts'
+import type { Cause } from '../../policy/actions/causes.ts'
+import { preferOne } from '../../policy/assign/node-scores.ts'
+import type { Failures, Promotion } from '../../policy/cib.ts'
+import { infinity } from '../../policy/scores.ts'
+import { type Host, type Options, type Resource, type Work_, allNamed, started, stopped } from '../../policy/state.ts'
+import { merged, nobody, truth, word } from '../../policy/values.ts'
+
+/**
+ * The state of Pacemaker Remote nodes, which follows from that of their connection resource (ocf:pacemaker:remote) and, for a
+ * guest node, its container. This file also marks nodes of any kind as unclean, and decides whether they can be fenced
+ * (fence-remote-without-quorum).
+ */
+
+const file = 'spec/policy/unpack/remotes.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+/** The resource that runs a guest node, or None for other nodes. (spec/policy/unpack/remotes.mu:12) */
+export function containerOf(work: Work_, h: number): number | null {
+  const r = itemAt(work.hosts, h, '12:50').connection
+  if (r !== null) return itemAt(work.resources, r, '13:14').container
+  return null
+}
+
+/**
+ * Whether actions can run on a node: it is online, or it is a guest that needs no reset and so comes up with its container.
+ * (spec/policy/unpack/remotes.mu:18)
+ */
+export function reachable(h: Host): boolean {
+  return h.online || h.reach === 'Guest' && !h.renewed
+}
+
+/**
+ * Whether the history of a remote or guest node can be read yet: its connection, and any container, must be known to be started.
+ * With shutdown locks, a remote node's history is always read. (spec/policy/unpack/remotes.mu:24)
+ */
+export function legible(work: Work_, h: number): boolean {
+  const r = itemAt(work.hosts, h, '24:46').connection
+  if (r === null) return false
+  const c = itemAt(work.resources, r, '26:20').container
+  if (c !== null) return itemAt(work.resources, r, '27:16').role === started &&
+    itemAt(work.resources, c, '27:54').role === started
+  return itemAt(work.resources, r, '28:13').role === started || work.options.shutdownLock !== null
+}
+
+/** Updates a node's state from that of its connection. (spec/policy/unpack/remotes.mu:33) */
+export function reached(given2: Work_, h: number): Work_ {
+  const r = itemAt(given2.hosts, h, '33:47').connection
+  if (r === null) return given2
+  return withHost(
+    given2,
+    h,
+    byConnection(given2, itemAt(given2.hosts, h, '35:53'), itemAt(given2.resources, r, '35:69')),
+  )
+}
+
+/**
+ * A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
+ * if its container has failed or its connection runs on a lost node. (spec/policy/unpack/remotes.mu:40)
+ */
+export function byConnection(work: Work_, host: Host, connection: Resource): Host {
+  const up = connection.role === started
+  const seen = alter(host, { online: host.online || up, shutdown: host.shutdown || up && connection.next === stopped })
+  const inside = given(
+    connection.container,
+    it => it !== null ? List.of<Resource>(itemAt(work.resources, it, '44:17')) : List.of<Resource>(),
+  )
+  if (inside.items.some(c => c.failed)) {
+    return alter(seen, { online: false, renewed: true })
+  }
+  if (connection.failed) {
+    return alter(seen, { online: false })
+  }
+  if (connection.role === stopped || inside.items.some(c2 => c2.role === stopped)) {
+    return alter(seen, { online: false, renewed: false })
+  }
+  const lost2 = size(inside) !== 0 &&
+    size(connection.active) === 1 &&
+    connection.active.items.every(n => itemAt(work.hosts, n, '55:42').unclean && !itemAt(work.hosts, n, '55:72').online)
+  return lost2 ? alter(seen, { online: false, renewed: true }) : seen
+}
+
+/**
+ * Marks a remote or guest node as seen, and applies its attributes. An unmanaged connection puts the node in maintenance.
+ * (spec/policy/unpack/remotes.mu:60)
+ */
+export function heard(given2: Work_, h: number): Work_ {
+  const host = itemAt(given2.hosts, h, '61:14')
+  const managed: boolean = given(
+    host.connection,
+    it => it !== null ? itemAt(given2.resources, it, '63:16').managed : true,
+  )
+  const clean = host.renewed ? host : alter(host, { unclean: false, heard: true })
+  return withHost(
+    given2,
+    h,
+    alter(clean, {
+      shutdown: host.shutdown || word(host.attributes, 'shutdown', '0') !== '0',
+      standby: truth(host.attributes, 'standby', false),
+      maintained: compare(word(host.attributes, '#maintained', '0'), '0') > 0,
+      maintenance: truth(host.attributes, 'maintenance', false) || !managed,
+    }),
+  )
+}
+
+/** spec/policy/unpack/remotes.mu:79 */
+export function withHost(work: Work_, h: number, host: Host): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, { hosts: replaceAt(work2.hosts, h, host, '79:53') })
+  return work2
+}
+
+/**
+ * Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
+ * (spec/policy/unpack/remotes.mu:82)
+ */
+export function withConnections(given2: Work_, unread: List<number>): Work_ {
+  let work: Work_ = given2
+  for (const h of indices(given2.hosts).items) {
+    const r = itemAt(work.hosts, h, '85:8').connection
+    if (r !== null) {
+      if (itemAt(work.hosts, h, '86:10').shutdown) {
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            r,
+            alter(itemAt(work.resources, r, '86:35'), { next: stopped }),
+            '86:35',
+          ),
+        })
+      }
+      if (includes(unread, h)) {
+        work = reached(unheard(work, h), h)
+      }
+    } else {}
+  }
+  return work
+}
+
+/**
+ * Discards a node's transient attributes, promotion scores and fail counts.
+ * (spec/policy/unpack/remotes.mu:94)
+ */
+export function unheard(work: Work_, h: number): Work_ {
+  let work2: Work_ = work
+  const node = itemAt(work2.cib.nodes, h, '95:14')
+  work2 = alter(work2, {
+    cib: alter(work2.cib, {
+      nodes: replaceAt(
+        work2.cib.nodes,
+        h,
+        alter(node, { promotions: List.of<Promotion>(), failures: List.of<Failures>() }),
+        '96:3',
+      ),
+    }),
+  })
+  work2 = alter(work2, {
+    hosts: replaceAt(
+      work2.hosts,
+      h,
+      alter(itemAt(work2.hosts, h, '97:3'), { attributes: merged(node.permanent, nobody) }),
+      '97:3',
+    ),
+  })
+  return work2
+}
+
+/**
+ * Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
+ * resources. (spec/policy/unpack/remotes.mu:102)
+ */
+export function withFormerGuests(given2: Work_): Work_ {
+  let work: Work_ = given2
+  for (const h2 of indices(given2.hosts).items.filter(
+    h => itemAt(given2.hosts, h, '107:11').reach === 'Remote' && itemAt(given2.hosts, h, '107:46').connection !== null
+  )) {
+    const r = itemAt(given2.hosts, h2, '109:13').connection ?? 0
+    for (const name3 of pairs(itemAt(given2.hosts, h2, '110:38').attributes).filter(
+      ([name2, v]) => v.text === '#launcher'
+    ).map(([name2, v]) => name2)) {
+      for (const c of take(allNamed(work, name3), 1).items) {
+        work = alter(work, {
+          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '112:9'), { reach: 'Guest' }), '112:9'),
+        })
+        work = alter(work, {
+          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '113:9'), { container: c }), '113:9'),
+        })
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            c,
+            alter(itemAt(work.resources, c, '114:9'), {
+              contents: append(itemAt(work.resources, c, '114:46').contents, r),
+            }),
+            '114:9',
+          ),
+        })
+      }
+    }
+  }
+  return work
+}
+
+/**
+ * Marks a node as unclean, so that it is fenced. For a guest node, its managed container is marked as failed instead.
+ * (spec/policy/unpack/remotes.mu:124)
+ */
+export function lost(given2: Work_, h: number, cause: Cause): Work_ {
+  let work: Work_ = given2
+  const c = containerOf(given2, h)
+  if (c !== null) {
+    const container = itemAt(work.resources, c, '128:23')
+    if (!container.failed && container.managed) {
+      work = alter(work, {
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '130:9'), { renewed: true }), '130:9'),
+      })
+      work = alter(work, {
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '131:9'), { failed: true }), '131:9'),
+      })
+      work = alter(work, {
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '132:9'), { stops: true }), '132:9'),
+      })
+    }
+  } else {
+    const host = itemAt(work.hosts, h, '136:18')
+    if (host.cause === null && (host.reach === 'Remote' || !host.unclean)) {
+      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '138:9'), { cause }), '138:9') })
+      work = alter(work, { losses: append(work.losses, h) })
+    }
+    work = alter(work, {
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '141:7'), { unclean: true }), '141:7'),
+    })
+    if (itemAt(work.hosts, h, '142:10').reach === 'Remote') {
+      work = alter(work, {
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '142:42'), { renewed: true }), '142:42'),
+      })
+    }
+  }
+  return work
+}
+
+/**
+ * Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced.
+ * (spec/policy/unpack/remotes.mu:149)
+ */
+export function mayFence(work: Work_, h: number): boolean {
+  const c = containerOf(work, h)
+  if (c !== null) return itemAt(work.resources, c, '150:26').active.items.every(
+    n => itemAt(work.hosts, n, '150:52').online || byDevice(work, work.options, n)
+  )
+  return byDevice(work, work.options, h)
+}
+
+/**
+ * Whether a fence device may fence a node. Without quorum, unless no-quorum-policy=ignore, only online nodes may be fenced. A
+ * remote node also needs fence-remote-without-quorum, or all allowed nodes of its connection online, since another partition may
+ * have connected to it. (spec/policy/unpack/remotes.mu:157)
+ */
+export function byDevice(work: Work_, options: Options, h: number): boolean {
+  if (!options.fencing || !options.devices) {
+    return false
+  }
+  if (options.quorate || options.policy === 'Ignore') {
+    return true
+  }
+  return itemAt(work.hosts, h, '161:5').online &&
+    given(
+      itemAt(work.hosts, h, '162:17').connection,
+      it =>
+        it !== null
+          ? options.fencesRemote ||
+              indices(work.hosts).items.every(
+                n => itemAt(itemAt(work.resources, it, '165:49').scores, n, '165:49') === null ||
+                  itemAt(work.hosts, n, '165:88').online
+              )
+          : true,
+    )
+}
+
+/**
+ * Bans a resource from remote, guest and satellite nodes. Only cluster nodes can run connections and fence devices.
+ * (spec/policy/unpack/remotes.mu:173)
+ */
+export function onRing(given2: Work_, r: number): Work_ {
+  let work: Work_ = given2
+  for (const h of indices(given2.hosts).items) {
+    if ((itemAt(given2.hosts, h, '176:9').connection !== null ||
+      has(itemAt(given2.hosts, h, '176:62').attributes, '#satellite')) &&
+      itemAt(itemAt(given2.resources, r, '177:11').scores, h, '177:11') !== null) {
+      work = preferOne(work, r, h, negate(infinity), 'it has to run on the ring')
+    }
+  }
+  return work
+}
+
+/**
+ * After a connection is assigned, marks its node as online, or as shutting down if the connection will not run.
+ * (spec/policy/unpack/remotes.mu:185)
+ */
+export function connected(given2: Work_, r: number): Work_ {
+  const h = itemAt(given2.resources, r, '185:49').connects
+  if (h === null) return given2
+  return withHost(given2, h, expected(itemAt(given2.hosts, h, '187:42'), itemAt(given2.resources, r, '187:58')))
+}
+
+/** spec/policy/unpack/remotes.mu:190 */
+export function expected(host: Host, connection: Resource): Host {
+  return connection.place === null || connection.next === stopped
+    ? alter(host, { shutdown: true })
+    : alter(host, { online: true, unclean: host.unclean && host.heard })
+}

@@ -1,0 +1,250 @@
+// Written by `npm run gen` from spec/satellite/event-log.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { alter, dropKeys, emptyMap, emptySet, get, has, only, put, size, union, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { type List, type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../../src/core/value.ts'
+import { type Place, PlaceShape, earlier } from '../satellite/satellite.ts'
+import { type GroupPid, GroupPidShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
+
+/**
+ * The entries of a parent's event log (its *news*), and the index of process groups that determines their recipients. A satellite
+ * receives only the traffic of groups in which it has a process, so its cost depends on the size of those groups, not of the cluster.
+ */
+
+const file = 'spec/satellite/event-log.mu'
+const { div, int, itemAt, round, valueAt } = partialOps(file)
+
+/**
+ * The group membership of ring members and satellites: the processes of each node, and the nodes with a process in each group.
+ * (spec/satellite/event-log.mu:8)
+ */
+export type Directory = Rec & {
+  readonly byNode: SortedMap<NodeId, SortedSet<GroupPid>>
+  readonly byGroup: SortedMap<string, SortedSet<NodeId>>
+}
+
+/** An event for satellites. (spec/satellite/event-log.mu:11) */
+export type News =
+  | Rec & {
+    readonly kind: 'Said'
+    readonly payload: Payload
+    readonly from: NodeId
+    readonly number: number
+    readonly born: Place | null
+    readonly audience: SortedSet<NodeId>
+  }
+  | Rec & {
+    readonly kind: 'Installed'
+    readonly ring: Ring
+    readonly members: SortedSet<NodeId>
+    readonly directory: Directory
+  }
+  | Rec & {
+    readonly kind: 'Introduced'
+    readonly satellite: NodeId
+    readonly ring: Ring
+    readonly members: SortedSet<NodeId>
+    readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
+  }
+
+/** An event with its sequence number. (spec/satellite/event-log.mu:19) */
+export type Entry = Rec & { readonly place: Place; readonly news: News }
+
+export const DirectoryShape: RecordShape = {
+  kind: 'record',
+  name: 'Directory',
+  tag: false,
+  fields: [
+    { name: 'byNode', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } } },
+    { name: 'byGroup', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } } },
+  ],
+}
+
+export const NewsShape: EnumShape = {
+  kind: 'enum',
+  name: 'News',
+  cases: [
+    {
+      name: 'Said',
+      fields: [
+        { name: 'payload', shape: PayloadShape },
+        { name: 'from', shape: { kind: 'node' } },
+        { name: 'number', shape: { kind: 'int' } },
+        { name: 'born', shape: { kind: 'option', of: PlaceShape } },
+        { name: 'audience', shape: { kind: 'set', of: { kind: 'node' } } },
+      ],
+    },
+    {
+      name: 'Installed',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'directory', shape: DirectoryShape },
+      ],
+    },
+    {
+      name: 'Introduced',
+      fields: [
+        { name: 'satellite', shape: { kind: 'node' } },
+        { name: 'ring', shape: RingShape },
+        { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'processes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } } },
+      ],
+    },
+  ],
+}
+
+export const EntryShape: RecordShape = {
+  kind: 'record',
+  name: 'Entry',
+  tag: false,
+  fields: [{ name: 'place', shape: PlaceShape }, { name: 'news', shape: NewsShape }],
+}
+
+/** spec/satellite/event-log.mu:21 */
+export function groupsOf(own: SortedSet<GroupPid>): SortedSet<string> {
+  return setOf<string>(own.items.map(p => p.group))
+}
+
+/** spec/satellite/event-log.mu:22 */
+export function ownIn(directory: Directory, node: NodeId): SortedSet<GroupPid> {
+  return get(directory.byNode, node) ?? emptySet<GroupPid>()
+}
+
+/** spec/satellite/event-log.mu:23 */
+export function nodesIn(directory: Directory, group: string): SortedSet<NodeId> {
+  return get(directory.byGroup, group) ?? emptySet<NodeId>()
+}
+
+/** Replaces a node's processes. (spec/satellite/event-log.mu:26) */
+export function withOwn(directory: Directory, node: NodeId, own: SortedSet<GroupPid>): Directory {
+  if (same(own, ownIn(directory, node))) {
+    return directory
+  }
+  let result: Directory = directory
+  for (const group of without(groupsOf(ownIn(directory, node)), groupsOf(own)).items) {
+    const rest = without(nodesIn(directory, group), setOf<NodeId>([node]))
+    if (size(rest) === 0) {
+      result = alter(result, { byGroup: dropKeys(result.byGroup, setOf<string>([group])) })
+    } else {
+      result = alter(result, { byGroup: put(result.byGroup, group, rest) })
+    }
+  }
+  for (const group2 of groupsOf(own).items) {
+    result = alter(result, {
+      byGroup: put(result.byGroup, group2, union(nodesIn(directory, group2), setOf<NodeId>([node]))),
+    })
+  }
+  if (size(own) === 0) {
+    result = alter(result, { byNode: dropKeys(result.byNode, setOf<NodeId>([node])) })
+  } else {
+    result = alter(result, { byNode: put(result.byNode, node, own) })
+  }
+  return result
+}
+
+/** The membership of these groups. (spec/satellite/event-log.mu:43) */
+export function processesIn(directory: Directory, groups: SortedSet<string>): SortedMap<NodeId, SortedSet<GroupPid>> {
+  let nodes: SortedSet<NodeId> = emptySet<NodeId>()
+  for (const group of groups.items) {
+    nodes = union(nodes, nodesIn(directory, group))
+  }
+  return mapOf<NodeId, SortedSet<GroupPid>>(
+    nodes.items.map(n => [n, within_(valueAt(directory.byNode, n, '46:22'), groups)] as const),
+  )
+}
+
+/**
+ * The processes that are in these groups. Usually that is all of them, and returning `own` itself lets logged snapshots share the set.
+ * (spec/satellite/event-log.mu:50)
+ */
+export function within_(own: SortedSet<GroupPid>, groups: SortedSet<string>): SortedSet<GroupPid> {
+  return own.items.every(p => has(groups, p.group)) ? own : only(own, p2 => has(groups, p2.group))
+}
+
+/**
+ * Partitions satellites by their sets of groups, so that each distinct `Roster` is built and encoded once.
+ * (spec/satellite/event-log.mu:54)
+ */
+export function byGroups(
+  directory: Directory,
+  satellites: SortedSet<NodeId>,
+): SortedMap<SortedSet<string>, SortedSet<NodeId>> {
+  let alike: SortedMap<SortedSet<string>, SortedSet<NodeId>> = emptyMap<SortedSet<string>, SortedSet<NodeId>>()
+  for (const s of satellites.items) {
+    const groups = groupsOf(ownIn(directory, s))
+    alike = put(alike, groups, union(get(alike, groups) ?? emptySet<NodeId>(), setOf<NodeId>([s])))
+  }
+  return alike
+}
+
+/** spec/satellite/event-log.mu:63 */
+export function groupOf(payload: Payload): string | null {
+  if (payload.kind === 'ProcJoin') {
+    const { group } = payload
+    return group
+  }
+  if (payload.kind === 'ProcLeave') {
+    const { group: group2 } = payload
+    return group2
+  }
+  if (payload.kind === 'GroupMcast') {
+    const { group: group3 } = payload
+    return group3
+  }
+  if (payload.kind === 'GroupFragment') {
+    const { group: group4 } = payload
+    return group4
+  }
+  return null
+}
+
+/**
+ * Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
+ * (spec/satellite/event-log.mu:72)
+ */
+export function carried(payload: Payload): boolean {
+  return groupOf(payload) !== null || payload.kind === 'Note'
+}
+
+/** The payload size of an event, in bytes. Events without a body count as 0. (spec/satellite/event-log.mu:75) */
+export function weightOf(news: News): number {
+  if (news.kind === 'Said' && news.payload.kind === 'GroupMcast') {
+    const bytes = news.payload.size
+    return bytes
+  }
+  if (news.kind === 'Said' && news.payload.kind === 'GroupFragment') {
+    const bytes2 = news.payload.size
+    return bytes2
+  }
+  return 0
+}
+
+/** The number of entries up to and including `place`, by binary search. (spec/satellite/event-log.mu:82) */
+export function countUpTo(news: List<Entry>, place: Place): number {
+  let low: number = 0
+  let high: number = size(news)
+  for (let turn = 0; low < high; turn++) {
+    round(turn, 64, '85:3')
+    const middle = div(int(low + high, '86:19'), 2, '86:18')
+    if (earlier(place, itemAt(news, middle, '87:23').place)) {
+      high = middle
+    } else {
+      low = int(middle + 1, '87:76')
+    }
+  }
+  return low
+}
+
+/** Whether the satellite is a recipient of the event. (spec/satellite/event-log.mu:93) */
+export function isFor(news: News, satellite: NodeId): boolean {
+  if (news.kind === 'Said') {
+    const { audience } = news
+    return has(audience, satellite)
+  }
+  if (news.kind === 'Installed') return true
+  const { satellite: whom } = news
+  return whom === satellite
+}

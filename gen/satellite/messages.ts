@@ -1,0 +1,408 @@
+// Written by `npm run gen` from spec/satellite/messages.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { alter, drop, emptySet, has, keysOf, pairs, size, take, toList, toSet } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, same } from '../../src/core/value.ts'
+import {
+  type Debt,
+  DebtShape,
+  type Place,
+  PlaceShape,
+  type Saying,
+  SayingShape,
+  type Steering,
+  SteeringShape,
+  earlier,
+} from '../satellite/satellite.ts'
+import { type GroupPid, GroupPidShape, type Ring, RingShape } from '../totem/types.ts'
+
+/**
+ * The state that parents replicate, and the messages that they multicast in the ring's total order. `satellite/parent` has the
+ * protocol.
+ */
+
+const file = 'spec/satellite/messages.mu'
+const { div, int, min, range, valueAt } = partialOps(file)
+
+/**
+ * The owner of a satellite. It starts without one (`Nobodys`), is assigned to a parent (`Due`), is claimed by that parent (`Claimed`),
+ * and is held once it has accepted (`Held`). `bond` is the sequence number of the claim.
+ * (spec/satellite/messages.mu:9)
+ */
+export type Whose =
+  | Rec & { readonly kind: 'Nobodys' }
+  | Rec & { readonly kind: 'Claimed'; readonly parent: NodeId; readonly bond: Place }
+  | Rec & { readonly kind: 'Held'; readonly parent: NodeId; readonly bond: Place }
+  | Rec & { readonly kind: 'Due'; readonly parent: NodeId }
+
+/**
+ * A satellite's entry in the replicated table.
+ *
+ * - `tried`: the parents that have failed to reach it since it last had one.
+ * - `life`, `born`: its incarnation (see `Debt`).
+ * - `told`: the number of its last delivered message in this incarnation.
+ * - `own`: its processes that are in groups.
+ * - `gone`: it is unreachable, has shut down or was given up without quorum, and its processes have left their groups.
+ * (spec/satellite/messages.mu:18)
+ */
+export type Known = Rec & {
+  readonly whose: Whose
+  readonly tried: SortedSet<NodeId>
+  readonly life: number
+  readonly told: number
+  readonly own: SortedSet<GroupPid>
+  readonly gone: boolean
+  readonly born: Place | null
+}
+
+/** The replicated state, or one part of it during a transfer. (spec/satellite/messages.mu:25) */
+export type Knowledge = Rec & {
+  readonly known: SortedMap<NodeId, Known>
+  readonly prefers: SortedMap<NodeId, List<NodeId>>
+  readonly drained: SortedSet<NodeId>
+}
+
+/**
+ * A parent's report in the state exchange.
+ *
+ * - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
+ * - `heard`: the sequence number of the latest event that it logged or missed.
+ * - `keeps`: the satellites with which it has an open session.
+ * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
+ * - `lead`: the offset that it adds to ring sequence numbers. (spec/satellite/messages.mu:34)
+ */
+export type Stance = Rec & {
+  readonly quorate: boolean
+  readonly at: Place
+  readonly intact: boolean
+  readonly heard: Place
+  readonly keeps: SortedSet<NodeId>
+  readonly capacity: number
+  readonly parents: SortedSet<NodeId>
+  readonly lead: number
+}
+
+/** The report of a parent that uses the earlier protocol. (spec/satellite/messages.mu:54) */
+export type Report = Rec & {
+  readonly quorate: boolean
+  readonly at: Place
+  readonly heard: Place
+  readonly keeps: SortedSet<NodeId>
+  readonly known: SortedMap<NodeId, Reported>
+}
+
+/** spec/satellite/messages.mu:55 */
+export type Reported = Rec & {
+  readonly whose: Whose
+  readonly tried: SortedSet<NodeId>
+  readonly life: number
+  readonly told: number
+  readonly own: SortedSet<GroupPid>
+  readonly gone: boolean
+}
+
+/**
+ * The contents of a satellite's `Welcome` and `Owes`. `resumes`: it has received a `Roster` in this incarnation.
+ * (spec/satellite/messages.mu:58)
+ */
+export type Arrival = Rec & {
+  readonly life: number
+  readonly own: SortedSet<GroupPid>
+  readonly resumes: boolean
+  readonly debt: Debt | null
+}
+
+/** The messages between parents. (spec/satellite/messages.mu:61) */
+export type Word =
+  | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
+  | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
+  | Rec & { readonly kind: 'Unbind'; readonly satellite: NodeId; readonly bond: Place }
+  | Rec & { readonly kind: 'Says'; readonly satellite: NodeId; readonly life: number; readonly saying: Saying }
+  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly round: number; readonly stance: Stance }
+  | Rec & {
+    readonly kind: 'Knows'
+    readonly ring: Ring
+    readonly round: number
+    readonly part: Knowledge
+    readonly complete: boolean
+  }
+  | Rec & { readonly kind: 'HasQuorum'; readonly quorate: boolean }
+  | Rec & { readonly kind: 'Regroup' }
+  | Rec & { readonly kind: 'Binds'; readonly satellite: NodeId; readonly bond: Place; readonly arrival: Arrival }
+  | Rec & { readonly kind: 'Parts'; readonly satellite: NodeId; readonly bond: Place }
+  | Rec & { readonly kind: 'Retry'; readonly satellites: SortedSet<NodeId>; readonly thorough: boolean }
+  | Rec & { readonly kind: 'Lists'; readonly prefers: SortedMap<NodeId, List<NodeId>> }
+  | Rec & { readonly kind: 'Unlists'; readonly satellites: SortedSet<NodeId> }
+  | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
+  | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
+
+/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:94) */
+export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
+
+/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:96) */
+export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
+
+export const WhoseShape: EnumShape = {
+  kind: 'enum',
+  name: 'Whose',
+  cases: [
+    { name: 'Nobodys', fields: [] },
+    { name: 'Claimed', fields: [{ name: 'parent', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
+    { name: 'Held', fields: [{ name: 'parent', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
+    { name: 'Due', fields: [{ name: 'parent', shape: { kind: 'node' } }] },
+  ],
+}
+
+export const KnownShape: RecordShape = {
+  kind: 'record',
+  name: 'Known',
+  tag: false,
+  fields: [
+    { name: 'whose', shape: WhoseShape },
+    { name: 'tried', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'life', shape: { kind: 'int' } },
+    { name: 'told', shape: { kind: 'int' } },
+    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
+    { name: 'gone', shape: { kind: 'bool' } },
+    { name: 'born', shape: { kind: 'option', of: PlaceShape } },
+  ],
+}
+
+export const KnowledgeShape: RecordShape = {
+  kind: 'record',
+  name: 'Knowledge',
+  tag: false,
+  fields: [
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: KnownShape } },
+    { name: 'prefers', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'node' } } } },
+    { name: 'drained', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const StanceShape: RecordShape = {
+  kind: 'record',
+  name: 'Stance',
+  tag: false,
+  fields: [
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'at', shape: PlaceShape },
+    { name: 'intact', shape: { kind: 'bool' } },
+    { name: 'heard', shape: PlaceShape },
+    { name: 'keeps', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'capacity', shape: { kind: 'int' } },
+    { name: 'parents', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'lead', shape: { kind: 'int' } },
+  ],
+}
+
+export const ReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'Reported',
+  tag: false,
+  fields: [
+    { name: 'whose', shape: WhoseShape },
+    { name: 'tried', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'life', shape: { kind: 'int' } },
+    { name: 'told', shape: { kind: 'int' } },
+    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
+    { name: 'gone', shape: { kind: 'bool' } },
+  ],
+}
+
+export const ReportShape: RecordShape = {
+  kind: 'record',
+  name: 'Report',
+  tag: false,
+  fields: [
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'at', shape: PlaceShape },
+    { name: 'heard', shape: PlaceShape },
+    { name: 'keeps', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: ReportedShape } },
+  ],
+}
+
+export const ArrivalShape: RecordShape = {
+  kind: 'record',
+  name: 'Arrival',
+  tag: false,
+  fields: [
+    { name: 'life', shape: { kind: 'int' } },
+    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
+    { name: 'resumes', shape: { kind: 'bool' } },
+    { name: 'debt', shape: { kind: 'option', of: DebtShape } },
+  ],
+}
+
+export const WordShape: EnumShape = {
+  kind: 'enum',
+  name: 'Word',
+  cases: [
+    { name: 'Standing', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
+    { name: 'Claim', fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }] },
+    { name: 'Unbind', fields: [{ name: 'satellite', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
+    {
+      name: 'Says',
+      fields: [
+        { name: 'satellite', shape: { kind: 'node' } },
+        { name: 'life', shape: { kind: 'int' } },
+        { name: 'saying', shape: SayingShape },
+      ],
+    },
+    {
+      name: 'Brings',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'round', shape: { kind: 'int' } },
+        { name: 'stance', shape: StanceShape },
+      ],
+    },
+    {
+      name: 'Knows',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'round', shape: { kind: 'int' } },
+        { name: 'part', shape: KnowledgeShape },
+        { name: 'complete', shape: { kind: 'bool' } },
+      ],
+    },
+    { name: 'HasQuorum', fields: [{ name: 'quorate', shape: { kind: 'bool' } }] },
+    { name: 'Regroup', fields: [] },
+    {
+      name: 'Binds',
+      fields: [
+        { name: 'satellite', shape: { kind: 'node' } },
+        { name: 'bond', shape: PlaceShape },
+        { name: 'arrival', shape: ArrivalShape },
+      ],
+    },
+    { name: 'Parts', fields: [{ name: 'satellite', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
+    {
+      name: 'Retry',
+      fields: [
+        { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'thorough', shape: { kind: 'bool' } },
+      ],
+    },
+    {
+      name: 'Lists',
+      fields: [
+        { name: 'prefers', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'node' } } } },
+      ],
+    },
+    { name: 'Unlists', fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }] },
+    {
+      name: 'Steers',
+      fields: [{ name: 'request', shape: { kind: 'int' } }, { name: 'steering', shape: SteeringShape }],
+    },
+    {
+      name: 'Overtakes',
+      fields: [
+        { name: 'satellite', shape: { kind: 'node' } },
+        { name: 'bond', shape: PlaceShape },
+        { name: 'reached', shape: PlaceShape },
+      ],
+    },
+  ],
+}
+
+export const TellShape: RecordShape = {
+  kind: 'record',
+  name: 'Tell',
+  tag: true,
+  fields: [{ name: 'word', shape: WordShape }],
+}
+
+export const ToldShape: RecordShape = {
+  kind: 'record',
+  name: 'Told',
+  tag: true,
+  fields: [{ name: 'word', shape: WordShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+const Nobodys$ = maker<Whose>('kind')
+const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
+
+/**
+ * The value of `Known.told` for a satellite that sends no `Owes` and whose count the parents have lost. Its next message is accepted
+ * with any number.
+ */
+export const uncounted: number = -1
+
+/** The limit on satellites in one `Knows` or `Lists`, which must fit into a message of the ring. */
+export const perWord: number = 250
+
+/**
+ * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `keeps`. Earlier
+ * releases ignore that id, whereas they could not decode a report with an additional field.
+ * (spec/satellite/messages.mu:47)
+ */
+export function knowsLastResort(parent: NodeId, stance: Stance): boolean {
+  return has(stance.keeps, parent)
+}
+
+/**
+ * A report's `at` without the lead, which one side of a partition may have raised on its own.
+ * (spec/satellite/messages.mu:50)
+ */
+export function onRing(stance: Stance): Place {
+  return alter(stance.at, { ring: alter(stance.at.ring, { seq: int(stance.at.ring.seq - stance.lead, '51:53') }) })
+}
+
+/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:99) */
+export function unknown_(): Known {
+  return Known$({
+    whose: Nobodys$({ kind: 'Nobodys' }),
+    tried: emptySet<NodeId>(),
+    life: 0,
+    told: 0,
+    own: emptySet<GroupPid>(),
+    gone: false,
+    born: null,
+  })
+}
+
+/** spec/satellite/messages.mu:101 */
+export function parentOf(whose: Whose): NodeId | null {
+  if (whose.kind === 'Nobodys') return null
+  if (whose.kind === 'Due') {
+    const { parent } = whose
+    return parent
+  }
+  if (whose.kind === 'Claimed') {
+    const { parent: parent2 } = whose
+    return parent2
+  }
+  const { parent: parent3 } = whose
+  return parent3
+}
+
+/**
+ * The parent with the latest state: by `at`, then by `heard`. Ties go to the lowest id, so that all choose the same table even if the
+ * tied parents have diverged. (spec/satellite/messages.mu:110)
+ */
+export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
+  let best: NodeId = min(keysOf(reports), '111:14')
+  for (const [n, theirs] of pairs(reports)) {
+    const ours = valueAt(reports, best, '113:16')
+    if (earlier(onRing(ours), onRing(theirs)) || same(ours.at, theirs.at) && earlier(ours.heard, theirs.heard)) {
+      best = n
+    }
+  }
+  return best
+}
+
+/**
+ * Splits a set into parts of at most `perWord`. The empty set gives one empty part.
+ * (spec/satellite/messages.mu:125)
+ */
+export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
+  const all = toList(satellites)
+  return new List<SortedSet<NodeId>>(
+    range(0, div(Math.max(0, size(all) - 1), perWord, '127:71'), '127:65').items.map(
+      i => toSet(take(drop(all, int(i * perWord, '127:32')), perWord))
+    ),
+  )
+}

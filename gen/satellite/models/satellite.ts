@@ -1,0 +1,1105 @@
+// Written by `npm run gen` from spec/satellite/models/satellite.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import {
+  append,
+  before,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  intersect,
+  keysOf,
+  last,
+  merge,
+  only,
+  pairs,
+  put,
+  size,
+  toSet,
+  union,
+  without,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Tell, TellShape, type Told, ToldShape, type Word, WordShape } from '../../satellite/messages.ts'
+import {
+  type Attached,
+  AttachedShape,
+  type Lost,
+  LostShape,
+  type Missed,
+  MissedShape,
+  type Place,
+  PlaceShape,
+  type QuorumForwarded,
+  QuorumForwardedShape,
+  type Reached,
+  ReachedShape,
+} from '../../satellite/satellite.ts'
+import {
+  type Deliver,
+  DeliverShape,
+  type Multicast,
+  MulticastShape,
+  type Payload,
+  PayloadShape,
+  type Regular,
+  RegularShape,
+  type Ring,
+  RingShape,
+  type Straggling,
+  StragglingShape,
+  type SyncDone,
+  SyncDoneShape,
+  type Transitional,
+  TransitionalShape,
+} from '../../totem/types.ts'
+import {
+  type QuorumChanged,
+  QuorumChangedShape,
+  type RingQuorum,
+  RingQuorumShape,
+} from '../../votequorum/votequorum.ts'
+
+/**
+ * Satellites and their parents. The ring below the parents is a node that promises what extended virtual synchrony does: one
+ * order for those who are in it.
+ */
+
+const file = 'spec/satellite/models/satellite.mu'
+const { int, min, valueAt } = partialOps(file)
+
+/** What parents say to each other, and what processes on them say. (spec/satellite/models/satellite.mu:11) */
+export type Load =
+  | Rec & { readonly kind: 'Words'; readonly word: Word }
+  | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
+
+/** spec/satellite/models/satellite.mu:12 */
+export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly load: Load }
+
+/** spec/satellite/models/satellite.mu:13 */
+export type Ordered = Rec & { readonly kind: 'Ordered'; readonly load: Load; readonly from: NodeId }
+
+/** From a parent that has restarted. (spec/satellite/models/satellite.mu:15) */
+export type Rejoin = Rec & { readonly kind: 'Rejoin' }
+
+/** spec/satellite/models/satellite.mu:16 */
+export type Formed = Rec & {
+  readonly kind: 'Formed'
+  readonly ring: Ring
+  readonly along: SortedSet<NodeId>
+  readonly members: SortedSet<NodeId>
+}
+
+/**
+ * Choices of the world: a parent is cut off from the others, which it does not know before its ring tells it; a process of a
+ * satellite speaks. (spec/satellite/models/satellite.mu:20)
+ */
+export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
+
+/** spec/satellite/models/satellite.mu:21 */
+export type Speak = Rec & { readonly kind: 'Speak' }
+
+/** All parents are on one ring again. (spec/satellite/models/satellite.mu:23) */
+export type Reunite = Rec & { readonly kind: 'Reunite' }
+
+/**
+ * The rest of a long message comes at any time, and only this node has its beginning.
+ * (spec/satellite/models/satellite.mu:80)
+ */
+export type Straggle = Rec & { readonly kind: 'Straggle' }
+
+/** spec/satellite/models/satellite.mu:150 */
+export type Remark = Rec & { readonly from: NodeId; readonly id: number }
+
+export const LoadShape: EnumShape = {
+  kind: 'enum',
+  name: 'Load',
+  cases: [
+    { name: 'Words', fields: [{ name: 'word', shape: WordShape }] },
+    { name: 'Plain', fields: [{ name: 'payload', shape: PayloadShape }] },
+  ],
+}
+
+export const CarryShape: RecordShape = {
+  kind: 'record',
+  name: 'Carry',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'load', shape: LoadShape }],
+}
+
+export const OrderedShape: RecordShape = {
+  kind: 'record',
+  name: 'Ordered',
+  tag: true,
+  fields: [{ name: 'load', shape: LoadShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const RejoinShape: RecordShape = { kind: 'record', name: 'Rejoin', tag: true, fields: [] }
+
+export const FormedShape: RecordShape = {
+  kind: 'record',
+  name: 'Formed',
+  tag: true,
+  fields: [
+    { name: 'ring', shape: RingShape },
+    { name: 'along', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const PartShape: RecordShape = {
+  kind: 'record',
+  name: 'Part',
+  tag: true,
+  fields: [{ name: 'alone', shape: { kind: 'node' } }],
+}
+
+export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: true, fields: [] }
+
+export const ReuniteShape: RecordShape = { kind: 'record', name: 'Reunite', tag: true, fields: [] }
+
+export const StraggleShape: RecordShape = { kind: 'record', name: 'Straggle', tag: true, fields: [] }
+
+export const RemarkShape: RecordShape = {
+  kind: 'record',
+  name: 'Remark',
+  tag: false,
+  fields: [{ name: 'from', shape: { kind: 'node' } }, { name: 'id', shape: { kind: 'int' } }],
+}
+
+const Ordered$ = maker<Ordered>('kind', 'load', 'from')
+const Ring$ = maker<Ring>('rep', 'seq')
+const Formed$ = maker<Formed>('kind', 'ring', 'along', 'members')
+const Rejoin$ = maker<Rejoin>('kind')
+const Words$ = maker<Load>('kind', 'word')
+const Carry$ = maker<Carry>('kind', 'ring', 'load')
+const Plain$ = maker<Load>('kind', 'payload')
+const Told$ = maker<Told>('kind', 'word', 'from')
+const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
+const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
+const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const Claim$ = maker<Word>('kind', 'satellites')
+const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
+const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const Straggling$ = maker<Straggling>('kind', 'now')
+const Note$ = maker<Payload>('kind', 'id')
+const Multicast$ = maker<Multicast>('kind', 'payload')
+const Remark$ = maker<Remark>('from', 'id')
+
+/** spec/satellite/models/satellite.mu:180 */
+export function comesLater(old: Place | null, new2: Place): boolean {
+  if (old === null) return true
+  return old.ring.seq < new2.ring.seq ||
+    old.ring.seq === new2.ring.seq && old.ring.rep < new2.ring.rep ||
+    same(old.ring, new2.ring) && old.index < new2.index
+}
+
+/**
+ * Whoever heard both heard one right after the other, and nothing before what was the first.
+ * (spec/satellite/models/satellite.mu:224)
+ */
+export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
+  return !has(toSet(all), next) ||
+    (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
+}
+
+/** spec/satellite/models/satellite.mu:236 */
+export function own(n: NodeId, all: List<Remark>): List<Remark> {
+  return new List<Remark>(all.items.filter(x2 => x2.from === n))
+}
+
+export interface OrderConfig {
+  readonly all: SortedSet<NodeId>
+  /** Rings are numbered from above this, and from 1 again when a parent restarts that `forgets` its state. */
+  readonly before: number
+  readonly forgets: boolean
+}
+
+export interface OrderState {
+  readonly highest: number
+  readonly rings: SortedMap<NodeId, Ring>
+  readonly armed: SortedSet<Named>
+}
+
+type OrderGiven = Given<OrderConfig>
+type OrderReading = Reading<OrderConfig, OrderState>
+type OrderWork = Work<OrderConfig, OrderState>
+
+/** The state before `start`. */
+function freshOfOrder({ config }: OrderGiven): OrderState {
+  return {
+    highest: config.before,
+    rings: emptyMap<NodeId, Ring>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOrder(state: OrderState): Open<OrderState> {
+  return {
+    highest: state.highest,
+    rings: state.rings,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOrder(name: string): Reaction<OrderWork> {
+  return match<string, Reaction<OrderWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Lost', () => (x, { body }) => onLost(x, body as Lost))
+    .with('Part', () => (x, { body }) => onPart(x, body as Part))
+    .with('Reunite', () => x => onReunite(x))
+    .with('Rejoin', () => (x, { from }) => onRejoin(x, from))
+    .with('Carry', () => (x, { body, from }) => onCarry(x, body as Carry, from))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/satellite.mu:39 */
+function onStart(x: OrderWork): void {
+  const { config } = x
+  form(x, config.all)
+}
+
+/** spec/satellite/models/satellite.mu:40 */
+function onLost(x: OrderWork, { peer }: Lost): void {
+  const { state } = x
+  if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
+  const others = without(
+    setOf<NodeId>(
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '42:51'))).map(([n, r]) => n),
+    ),
+    setOf<NodeId>([peer]),
+  )
+  state.rings = x.wrote(3, dropKeys(state.rings, setOf<NodeId>([peer])))
+  if (x.asked(4, size(others) !== 0)) {
+    form(x, others)
+  }
+}
+
+/** spec/satellite/models/satellite.mu:46 */
+function onPart(x: OrderWork, { alone }: Part): void {
+  const { state } = x
+  if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is nobody else
+  form(x, without(keysOf(state.rings), setOf<NodeId>([alone])))
+  form(x, setOf<NodeId>([alone]))
+}
+
+/** spec/satellite/models/satellite.mu:52 */
+function onReunite(x: OrderWork): void {
+  const { state } = x
+  if (!x.asked(6, size(setOf<Ring>(state.rings.values)) > 1)) return x.refuse(6) // they are on one
+  form(x, keysOf(state.rings))
+}
+
+/** spec/satellite/models/satellite.mu:57 */
+function onRejoin(x: OrderWork, peer: NodeId): void {
+  const { config, state } = x
+  state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([peer])))
+  if (x.asked(8, config.forgets)) {
+    state.highest = x.wrote(9, 0)
+  }
+  form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
+}
+
+/** spec/satellite/models/satellite.mu:73 */
+function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(10, same(get(state.rings, peer), ring))) return x.refuse(10) // too late: the next ring asks anew
+  x.send(
+    Ordered$({ kind: 'Ordered', load, from: peer }),
+    setOf<NodeId>(pairs(state.rings).filter(([n, r]) => same(r, ring)).map(([n, r]) => n)),
+  )
+}
+
+/** spec/satellite/models/satellite.mu:63 */
+function form(x: OrderWork, view: SortedSet<NodeId>): void {
+  const { state } = x
+  state.highest = x.wrote(0, int(state.highest + 1, '64:16'))
+  const ring = Ring$({ rep: min(view, '65:26'), seq: state.highest })
+  for (const n of view.items) {
+    const along = union(
+      only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
+      setOf<NodeId>([n]),
+    )
+    x.send(Formed$({ kind: 'Formed', ring, along, members: view }), n)
+  }
+  state.rings = x.wrote(1, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n2 => [n2, ring] as const))))
+}
+
+const settingsOfOrder: Settings<OrderConfig> = {
+  fields: [
+    { name: 'all', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
+    { name: 'before', shape: { kind: 'int' }, optional: true },
+    { name: 'forgets', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    before: () => 0,
+    forgets: () => false,
+  },
+  requires: [],
+}
+
+const sitesOfOrder: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 64, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 41, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 3 */ { kind: 'assign', file, line: 43, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 44, column: 8, text: 'others != {}' },
+  /* 5 */ { kind: 'when', file, line: 47, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is nobody else' },
+  /* 6 */ { kind: 'when', file, line: 53, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'they are on one' },
+  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 8 */ { kind: 'if', file, line: 59, column: 8, text: 'config.forgets' },
+  /* 9 */ { kind: 'assign', file, line: 59, column: 25, text: 'highest := 0', field: 'highest' },
+  /* 10 */ { kind: 'when', file, line: 74, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
+]
+
+const rulesOfOrder: Rules<OrderConfig, OrderState> = {
+  state: [
+    { name: 'highest', shape: { kind: 'int' }, durable: true },
+    { name: 'rings', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape }, durable: false },
+  ],
+  fresh: freshOfOrder,
+  react: reactOfOrder,
+  draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
+}
+
+/** spec/satellite/models/satellite.mu:25 */
+export const Order: Machine<OrderConfig, OrderState, {
+  hears: Lost | Part | Reunite,
+  emits: never,
+  messages: Rejoin | Carry | Formed | Ordered,
+}> = {
+  kind: 'machine',
+  name: 'Order',
+  module: 'satellite/models/satellite',
+  hash: 'b9aad46cea10e94cee3892914cf1b01f65067adc1f3a3ca308d417ee37a804ef',
+  config: settingsOfOrder.fields,
+  phases: [],
+  state: rulesOfOrder.state,
+  timers: [],
+  receives: [RejoinShape, CarryShape],
+  hears: [LostShape, PartShape, ReuniteShape],
+  sends: [FormedShape, OrderedShape],
+  emits: [],
+  sites: sitesOfOrder,
+  rules: rulesOfOrder,
+  configure: (self, given) => configure(settingsOfOrder, self, given),
+  initial: (context, kept) => firstState(rulesOfOrder, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOrder, context, state, input, watch),
+  quick: quickStep(rulesOfOrder, copyOfOrder),
+}
+
+export interface OrderPortConfig {
+  readonly order: NodeId
+  readonly quorum: number
+  readonly rejoins: boolean
+  /** These nodes have two votes. */
+  readonly heavy: SortedSet<NodeId>
+  /** These nodes alone deliver a long message that was begun on the ring before. */
+  readonly stragglers: SortedSet<NodeId>
+}
+
+export interface OrderPortState {
+  readonly started: boolean
+  readonly current: Ring
+  readonly armed: SortedSet<Named>
+}
+
+type OrderPortGiven = Given<OrderPortConfig>
+type OrderPortReading = Reading<OrderPortConfig, OrderPortState>
+type OrderPortWork = Work<OrderPortConfig, OrderPortState>
+
+/** The state before `start`. */
+function freshOfOrderPort({ self }: OrderPortGiven): OrderPortState {
+  return {
+    started: false,
+    current: Ring$({ rep: self, seq: 0 }),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOrderPort(state: OrderPortState): Open<OrderPortState> {
+  return {
+    started: state.started,
+    current: state.current,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
+  return match<string, Reaction<OrderPortWork>>(name)
+    .with('start', () => x => onStartOfOrderPort(x))
+    .with('Tell', () => (x, { body }) => onTell(x, body as Tell))
+    .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
+    .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
+    .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
+    .with('Straggle', () => x => onStraggle(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/satellite.mu:99 */
+function onStartOfOrderPort(x: OrderPortWork): void {
+  const { config, state } = x
+  if (x.asked(0, state.started)) {
+    x.send(Rejoin$({ kind: 'Rejoin' }), config.order)
+  }
+  state.started = x.wrote(1, config.rejoins)
+}
+
+/** spec/satellite/models/satellite.mu:103 */
+function onTell(x: OrderPortWork, { word }: Tell): void {
+  const { config, state } = x
+  x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word }) }), config.order)
+}
+
+/** spec/satellite/models/satellite.mu:104 */
+function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
+  const { config, state } = x
+  x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
+}
+
+/** spec/satellite/models/satellite.mu:105 */
+function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
+  if (load.kind === 'Words') {
+    const { word } = load
+    x.emit(Told$({ kind: 'Told', word, from: from2 }))
+  } else {
+    const { payload } = load
+    x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
+  }
+}
+
+/** spec/satellite/models/satellite.mu:111 */
+function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
+  const { config, self, state } = x
+  state.current = x.wrote(2, ring)
+  x.emit(Transitional$({ kind: 'Transitional', ring, members: along }))
+  x.emit(Regular$({ kind: 'Regular', ring, members }))
+  if (x.asked(3, has(config.stragglers, self))) {
+    x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+  }
+  const votes = size(members) + size(intersect(members, config.heavy))
+  x.emit(QuorumChanged$({
+    kind: 'QuorumChanged',
+    quorate: votes >= config.quorum,
+    members,
+    total: votes,
+    quorum: config.quorum,
+    expected: int(int(2 * config.quorum, '122:17') - 1, '122:17'),
+  }))
+  x.emit(SyncDone$({ kind: 'SyncDone', ring }))
+  if (x.asked(4, has(config.stragglers, self))) {
+    x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+  }
+}
+
+/** spec/satellite/models/satellite.mu:127 */
+function onStraggle(x: OrderPortWork): void {
+  const { self } = x
+  x.emit(Straggling$({ kind: 'Straggling', now: true }))
+  x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+  x.emit(Deliver$({ kind: 'Deliver', payload: Note$({ kind: 'Note', id: 0 }), from: self }))
+  x.emit(Straggling$({ kind: 'Straggling', now: false }))
+}
+
+const settingsOfOrderPort: Settings<OrderPortConfig> = {
+  fields: [
+    { name: 'order', shape: { kind: 'node' }, optional: false },
+    { name: 'quorum', shape: { kind: 'int' }, optional: false },
+    { name: 'rejoins', shape: { kind: 'bool' }, optional: true },
+    { name: 'heavy', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+    { name: 'stragglers', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+  ],
+  defaults: {
+    rejoins: () => false,
+    heavy: () => emptySet<NodeId>(),
+    stragglers: () => emptySet<NodeId>(),
+  },
+  requires: [],
+}
+
+const sitesOfOrderPort: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 100, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 112, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 115, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 125, column: 8, text: 'self in config.stragglers' },
+]
+
+const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
+  state: [
+    { name: 'started', shape: { kind: 'bool' }, durable: true },
+    { name: 'current', shape: RingShape, durable: false },
+  ],
+  fresh: freshOfOrderPort,
+  react: reactOfOrderPort,
+  draft: (before, write) => produce<OrderPortState, Open<OrderPortState>>(before, write),
+}
+
+/** A parent's end of it. (spec/satellite/models/satellite.mu:83) */
+export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
+  hears: Tell | Multicast | Straggle,
+  emits: Told | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
+  messages: Ordered | Formed | Rejoin | Carry,
+}> = {
+  kind: 'machine',
+  name: 'OrderPort',
+  module: 'satellite/models/satellite',
+  hash: '3fc045a1766d9a7394d7c050276d663971b8060f4074887f565268965a621fea',
+  config: settingsOfOrderPort.fields,
+  phases: [],
+  state: rulesOfOrderPort.state,
+  timers: [],
+  receives: [OrderedShape, FormedShape],
+  hears: [TellShape, MulticastShape, StraggleShape],
+  sends: [RejoinShape, CarryShape],
+  emits: [ToldShape, DeliverShape, TransitionalShape, RegularShape, QuorumChangedShape, SyncDoneShape, StragglingShape],
+  sites: sitesOfOrderPort,
+  rules: rulesOfOrderPort,
+  configure: (self, given) => configure(settingsOfOrderPort, self, given),
+  initial: (context, kept) => firstState(rulesOfOrderPort, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOrderPort, context, state, input, watch),
+  quick: quickStep(rulesOfOrderPort, copyOfOrderPort),
+}
+
+export interface SatelliteTalkerConfig {}
+
+export interface SatelliteTalkerState {
+  readonly said: number
+  readonly armed: SortedSet<Named>
+}
+
+type SatelliteTalkerGiven = Given<SatelliteTalkerConfig>
+type SatelliteTalkerReading = Reading<SatelliteTalkerConfig, SatelliteTalkerState>
+type SatelliteTalkerWork = Work<SatelliteTalkerConfig, SatelliteTalkerState>
+
+/** The state before `start`. */
+function freshOfSatelliteTalker(): SatelliteTalkerState {
+  return {
+    said: 0,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSatelliteTalker(state: SatelliteTalkerState): Open<SatelliteTalkerState> {
+  return {
+    said: state.said,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
+  return match<string, Reaction<SatelliteTalkerWork>>(name)
+    .with('start', () => () => {})
+    .with('Speak', () => x => onSpeak(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/satellite.mu:140 */
+function onSpeak(x: SatelliteTalkerWork): void {
+  const { state } = x
+  state.said = x.wrote(0, int(state.said + 1, '141:13'))
+  x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
+}
+
+const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSatelliteTalker: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 141, column: 5, text: 'said := said + 1', field: 'said' },
+]
+
+const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
+  state: [
+    { name: 'said', shape: { kind: 'int' }, durable: true },
+  ],
+  fresh: freshOfSatelliteTalker,
+  react: reactOfSatelliteTalker,
+  draft: (before, write) => produce<SatelliteTalkerState, Open<SatelliteTalkerState>>(before, write),
+}
+
+/** A process that never says the same twice. (spec/satellite/models/satellite.mu:136) */
+export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
+  hears: Speak,
+  emits: Multicast,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'SatelliteTalker',
+  module: 'satellite/models/satellite',
+  hash: '2ccf2f60cb3cf2320cfbfe3f63075af3e96d9565c798dcd21cd597709a5a118d',
+  config: settingsOfSatelliteTalker.fields,
+  phases: [],
+  state: rulesOfSatelliteTalker.state,
+  timers: [],
+  receives: [],
+  hears: [SpeakShape],
+  sends: [],
+  emits: [MulticastShape],
+  sites: sitesOfSatelliteTalker,
+  rules: rulesOfSatelliteTalker,
+  configure: (self, given) => configure(settingsOfSatelliteTalker, self, given),
+  initial: (context, kept) => firstState(rulesOfSatelliteTalker, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSatelliteTalker, context, state, input, watch),
+  quick: quickStep(rulesOfSatelliteTalker, copyOfSatelliteTalker),
+}
+
+export interface BondsConfig {}
+
+export interface BondsState {
+  readonly bonds: SortedMap<NodeId, Place>
+  readonly reached: SortedMap<NodeId, Place>
+  readonly armed: SortedSet<Named>
+}
+
+type BondsGiven = Given<BondsConfig>
+type BondsReading = Reading<BondsConfig, BondsState>
+type BondsWork = Work<BondsConfig, BondsState>
+
+/** The state before `start`. */
+function freshOfBonds(): BondsState {
+  return {
+    bonds: emptyMap<NodeId, Place>(),
+    reached: emptyMap<NodeId, Place>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfBonds(state: BondsState): Open<BondsState> {
+  return {
+    bonds: state.bonds,
+    reached: state.reached,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfBonds(name: string): Reaction<BondsWork> {
+  return match<string, Reaction<BondsWork>>(name)
+    .with('start', () => () => {})
+    .with('Attached', () => (x, { body, at }) => onAttached(x, body as Attached, at))
+    .with('Reached', () => (x, { body, at }) => onReached(x, body as Reached, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/satellite.mu:158 */
+function onAttached(x: BondsWork, { parent, bond }: Attached, node: NodeId): void {
+  const { state } = x
+  x.assert(0, 'later', comesLater(get(state.bonds, node), bond))
+  state.bonds = x.wrote(1, put(state.bonds, node, bond))
+}
+
+/** spec/satellite/models/satellite.mu:162 */
+function onReached(x: BondsWork, { place }: Reached, node: NodeId): void {
+  const { state } = x
+  x.assert(2, 'onwards', comesLater(get(state.reached, node), place))
+  state.reached = x.wrote(3, put(state.reached, node, place))
+}
+
+/** spec/satellite/models/satellite.mu:166 */
+function onCrash(x: BondsWork, node: NodeId): void {
+  const { state } = x
+  state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
+}
+
+const settingsOfBonds: Settings<BondsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfBonds: readonly Site[] = [
+  /* 0 */ { kind: 'assert', file, line: 159, column: 19, text: 'comesLater(get(bonds, node), bond)' },
+  /* 1 */ { kind: 'assign', file, line: 160, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 163, column: 21, text: 'comesLater(get(reached, node), place)' },
+  /* 3 */ { kind: 'assign', file, line: 164, column: 5, text: 'reached[node] := place', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 166, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+]
+
+const rulesOfBonds: Rules<BondsConfig, BondsState> = {
+  state: [
+    { name: 'bonds', shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape }, durable: false },
+    { name: 'reached', shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape }, durable: false },
+  ],
+  fresh: freshOfBonds,
+  react: reactOfBonds,
+  draft: (before, write) => produce<BondsState, Open<BondsState>>(before, write),
+}
+
+/**
+ * A satellite has one bond after the other, also over restarts, and goes on in the order.
+ * (spec/satellite/models/satellite.mu:153)
+ */
+export const Bonds: Machine<BondsConfig, BondsState> = {
+  kind: 'monitor',
+  name: 'Bonds',
+  module: 'satellite/models/satellite',
+  hash: 'c14d9c8655dc3fe1b919c591b16f704efba70664b0bfee5db7514809757ecbba',
+  config: settingsOfBonds.fields,
+  phases: [],
+  state: rulesOfBonds.state,
+  timers: [],
+  receives: [],
+  hears: [AttachedShape, ReachedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  sends: [],
+  emits: [],
+  sites: sitesOfBonds,
+  rules: rulesOfBonds,
+  configure: (self, given) => configure(settingsOfBonds, self, given),
+  initial: (context, kept) => firstState(rulesOfBonds, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfBonds, context, state, input, watch),
+  quick: quickStep(rulesOfBonds, copyOfBonds),
+}
+
+export interface ForwardedConfig {}
+
+export interface ForwardedState {
+  readonly quorate: SortedMap<NodeId, RingQuorum>
+  readonly armed: SortedSet<Named>
+}
+
+type ForwardedGiven = Given<ForwardedConfig>
+type ForwardedReading = Reading<ForwardedConfig, ForwardedState>
+type ForwardedWork = Work<ForwardedConfig, ForwardedState>
+
+/** The state before `start`. */
+function freshOfForwarded(): ForwardedState {
+  return {
+    quorate: emptyMap<NodeId, RingQuorum>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfForwarded(state: ForwardedState): Open<ForwardedState> {
+  return {
+    quorate: state.quorate,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfForwarded(name: string): Reaction<ForwardedWork> {
+  return match<string, Reaction<ForwardedWork>>(name)
+    .with('start', () => () => {})
+    .with('QuorumForwarded', () => (x, { body, at }) => onQuorumForwarded(x, body as QuorumForwarded, at))
+    .with('crash', () => (x, { at }) => onCrashOfForwarded(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/satellite.mu:174 */
+function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
+  const { state } = x
+  state.quorate = x.wrote(
+    0,
+    verdict.quorate
+      ? merge(state.quorate, mapOf<NodeId, RingQuorum>([[node, verdict]]))
+      : dropKeys(state.quorate, setOf<NodeId>([node])),
+  )
+}
+
+/** spec/satellite/models/satellite.mu:177 */
+function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
+  const { state } = x
+  state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
+}
+
+const settingsOfForwarded: Settings<ForwardedConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfForwarded: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 175, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 177, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+]
+
+const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
+  state: [
+    { name: 'quorate', shape: { kind: 'map', key: { kind: 'node' }, of: RingQuorumShape }, durable: false },
+  ],
+  fresh: freshOfForwarded,
+  react: reactOfForwarded,
+  draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
+}
+
+/** What each satellite that is quorate shows its clients. (spec/satellite/models/satellite.mu:170) */
+export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
+  kind: 'monitor',
+  name: 'Forwarded',
+  module: 'satellite/models/satellite',
+  hash: '49a2acaf30c7adf65e23b246570fb731d1022623da2adef0d2fe1f7dfd02be2e',
+  config: settingsOfForwarded.fields,
+  phases: [],
+  state: rulesOfForwarded.state,
+  timers: [],
+  receives: [],
+  hears: [QuorumForwardedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  sends: [],
+  emits: [],
+  sites: sitesOfForwarded,
+  rules: rulesOfForwarded,
+  configure: (self, given) => configure(settingsOfForwarded, self, given),
+  initial: (context, kept) => firstState(rulesOfForwarded, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfForwarded, context, state, input, watch),
+  quick: quickStep(rulesOfForwarded, copyOfForwarded),
+}
+
+export interface BeyondConfig {}
+
+export interface BeyondState {
+  /** What each node heard, the latest last. */
+  readonly heard: SortedMap<NodeId, List<Remark>>
+  readonly satellites: SortedSet<NodeId>
+  /** Who was told that something is missing, and who has heard nothing since that, or since it started anew. */
+  readonly missing: SortedSet<NodeId>
+  readonly unsure: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type BeyondGiven = Given<BeyondConfig>
+type BeyondReading = Reading<BeyondConfig, BeyondState>
+type BeyondWork = Work<BeyondConfig, BeyondState>
+
+/** The state before `start`. */
+function freshOfBeyond(): BeyondState {
+  return {
+    heard: emptyMap<NodeId, List<Remark>>(),
+    satellites: emptySet<NodeId>(),
+    missing: emptySet<NodeId>(),
+    unsure: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfBeyond(state: BeyondState): Open<BeyondState> {
+  return {
+    heard: state.heard,
+    satellites: state.satellites,
+    missing: state.missing,
+    unsure: state.unsure,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfBeyond(name: string): Reaction<BeyondWork> {
+  return match<string, Reaction<BeyondWork>>(name)
+    .with('start', () => () => {})
+    .with('Attached', () => (x, { at }) => onAttachedOfBeyond(x, at))
+    .with('Missed', () => (x, { at }) => onMissed(x, at))
+    .with('crash', () => (x, { at }) => onCrashOfBeyond(x, at))
+    .with('Deliver', () => (x, { body, at }) => onDeliver(x, body as Deliver, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/satellite.mu:198 */
+function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
+  const { state } = x
+  state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
+}
+
+/** spec/satellite/models/satellite.mu:199 */
+function onMissed(x: BeyondWork, node: NodeId): void {
+  const { state } = x
+  state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
+  state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
+}
+
+/** spec/satellite/models/satellite.mu:203 */
+function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
+  const { state } = x
+  state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
+  if (x.asked(4, !has(state.satellites, node))) {
+    state.heard = x.wrote(5, dropKeys(state.heard, setOf<NodeId>([node])))
+  }
+}
+
+/** spec/satellite/models/satellite.mu:208 */
+function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
+  if (payload.kind === 'Note') {
+    const { id } = payload
+    const now = Remark$({ from: from2, id })
+    const mine = get(state.heard, node) ?? List.of<Remark>()
+    x.assert(7, 'once', !has(toSet(mine), now))
+    x.assert(8, 'inOrder', toSet(mine).items.every(x2 => !(x2.from === from2) || x2.id < id))
+    x.assert(
+      9,
+      'unbroken',
+      !has(state.satellites, node) ||
+        has(state.unsure, node) ||
+        state.heard.values.every(theirs => follows(theirs, last(mine), now)),
+    )
+    state.heard = x.wrote(10, put(state.heard, node, append(mine, now)))
+    state.unsure = x.wrote(11, without(state.unsure, setOf<NodeId>([node])))
+  } else {}
+}
+
+const settingsOfBeyond: Settings<BeyondConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfBeyond: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 198, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 200, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 201, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 204, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 206, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 206, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 209, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 212, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 214, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 217, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 218, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 219, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+]
+
+const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
+  state: [
+    {
+      name: 'heard',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: RemarkShape } },
+      durable: false,
+    },
+    { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'missing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unsure', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfBeyond,
+  react: reactOfBeyond,
+  draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
+}
+
+/** What satellites hear of each other. (spec/satellite/models/satellite.mu:189) */
+export const Beyond: Machine<BeyondConfig, BeyondState> = {
+  kind: 'monitor',
+  name: 'Beyond',
+  module: 'satellite/models/satellite',
+  hash: '1b671d6b763caf9ff04c2cb68d92cd265f7aba1bc4fbc6d669e28ece14bdc790',
+  config: settingsOfBeyond.fields,
+  phases: [],
+  state: rulesOfBeyond.state,
+  timers: [],
+  receives: [],
+  hears: [AttachedShape, MissedShape, DeliverShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  sends: [],
+  emits: [],
+  sites: sitesOfBeyond,
+  rules: rulesOfBeyond,
+  configure: (self, given) => configure(settingsOfBeyond, self, given),
+  initial: (context, kept) => firstState(rulesOfBeyond, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfBeyond, context, state, input, watch),
+  quick: quickStep(rulesOfBeyond, copyOfBeyond),
+}
+
+export interface WholeConfig {}
+
+export interface WholeState {
+  readonly armed: SortedSet<Named>
+}
+
+type WholeGiven = Given<WholeConfig>
+type WholeReading = Reading<WholeConfig, WholeState>
+type WholeWork = Work<WholeConfig, WholeState>
+
+/** The state before `start`. */
+function freshOfWhole(): WholeState {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfWhole(state: WholeState): Open<WholeState> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfWhole(name: string): Reaction<WholeWork> {
+  return match<string, Reaction<WholeWork>>(name)
+    .with('start', () => () => {})
+    .with('Missed', () => (x, { at }) => onMissedOfWhole(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/satellite.mu:233 */
+function onMissedOfWhole(x: WholeWork, node: NodeId): void {
+  x.assert(0, 'whole', false)
+}
+
+const settingsOfWhole: Settings<WholeConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfWhole: readonly Site[] = [
+  /* 0 */ { kind: 'assert', file, line: 233, column: 37, text: 'false' },
+]
+
+const rulesOfWhole: Rules<WholeConfig, WholeState> = {
+  state: [],
+  fresh: freshOfWhole,
+  react: reactOfWhole,
+  draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
+}
+
+/**
+ * As long as parents remember enough, nothing is missing, whoever dies.
+ * (spec/satellite/models/satellite.mu:232)
+ */
+export const Whole: Machine<WholeConfig, WholeState> = {
+  kind: 'monitor',
+  name: 'Whole',
+  module: 'satellite/models/satellite',
+  hash: '5b496bfd4be08e42473b2e17fb34419f5aef76d05fb9c7127d0bbbdd2c34dac8',
+  config: settingsOfWhole.fields,
+  phases: [],
+  state: rulesOfWhole.state,
+  timers: [],
+  receives: [],
+  hears: [MissedShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfWhole,
+  rules: rulesOfWhole,
+  configure: (self, given) => configure(settingsOfWhole, self, given),
+  initial: (context, kept) => firstState(rulesOfWhole, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfWhole, context, state, input, watch),
+  quick: quickStep(rulesOfWhole, copyOfWhole),
+}

@@ -1,0 +1,641 @@
+// Written by `npm run gen` from spec/ticket/models/registry.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { emptyMap, emptySet, get, has, keepPairs, merge, size, union, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Bid, BidShape } from '../../ticket/bids.ts'
+import {
+  type HandlerEnded,
+  HandlerEndedShape,
+  type Partition,
+  type RunHandler,
+  RunHandlerShape,
+} from '../../ticket/candidacy.ts'
+import { type CibSurvey, CibSurveyShape, type CibSurveyed, CibSurveyedShape } from '../../ticket/models/sites.ts'
+import {
+  type ClusterGrant,
+  type ClusterSurvey,
+  type StoredSettings,
+  type TakeOver,
+  TakeOverShape,
+} from '../../ticket/site-status.ts'
+import {
+  type Elected,
+  ElectedShape,
+  type GrantTicket,
+  GrantTicketShape,
+  type RevokeCompleted,
+  RevokeCompletedShape,
+  type Standing,
+  StandingShape,
+  type WriteTicket,
+  WriteTicketShape,
+} from '../../ticket/ticket.ts'
+
+/**
+ * The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
+ * clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1.
+ */
+
+const file = 'spec/ticket/models/registry.mu'
+const { int } = partialOps(file)
+
+/**
+ * A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs.
+ * (spec/ticket/models/registry.mu:45)
+ */
+export type Break = Rec & { readonly kind: 'Break'; readonly hangs: boolean }
+
+export const BreakShape: RecordShape = {
+  kind: 'record',
+  name: 'Break',
+  tag: true,
+  fields: [{ name: 'hangs', shape: { kind: 'bool' } }],
+}
+
+const Bid$ = maker<Bid>('value', 'failback')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
+const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
+const CibSurvey$ = maker<CibSurvey>('kind')
+const ClusterGrant$ = maker<ClusterGrant>('remaining')
+const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant')
+const StoredSettings$ = maker<StoredSettings>(
+  'bid',
+  'attributes',
+  'revoked',
+  'revoking',
+  'inUse',
+  'lastOwned',
+  'granted',
+)
+const TakeOver$ = maker<TakeOver>('kind', 'survey', 'settings')
+const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
+const waited$ = maker<Named>('kind')
+
+export const high: Bid = Bid$({ value: 2, failback: false })
+
+export const low: Bid = Bid$({ value: 1, failback: false })
+
+export const withdrawn: Bid | null = Bid$({ value: 0, failback: false })
+
+export const reclaiming: Bid | null = Bid$({ value: 3, failback: true })
+
+export const lesser: Partition | null = Partition$({
+  members: setOf<NodeId>([2]),
+  configured: setOf<NodeId>([1, 2]),
+  quorate: true,
+  fencing: false,
+  needsQuorum: true,
+  maintenance: false,
+})
+
+export const whole: Partition | null = Partition$({
+  members: setOf<NodeId>([1]),
+  configured: setOf<NodeId>([1]),
+  quorate: true,
+  fencing: true,
+  needsQuorum: true,
+  maintenance: false,
+})
+
+export const alone: Partition | null = Partition$({
+  members: setOf<NodeId>([1]),
+  configured: setOf<NodeId>([1]),
+  quorate: true,
+  fencing: false,
+  needsQuorum: true,
+  maintenance: false,
+})
+
+export const leftBehind: Partition | null = Partition$({
+  members: setOf<NodeId>([2]),
+  configured: setOf<NodeId>([1, 2]),
+  quorate: false,
+  fencing: false,
+  needsQuorum: true,
+  maintenance: true,
+})
+
+export const lowerHalf: Partition | null = Partition$({
+  members: setOf<NodeId>([1]),
+  configured: setOf<NodeId>([1, 2]),
+  quorate: true,
+  fencing: false,
+  needsQuorum: true,
+  maintenance: false,
+})
+
+export interface OwnershipConfig {}
+
+export interface OwnershipState {
+  readonly winners: SortedMap<number, NodeId>
+  /** The term of the last grant. */
+  readonly latest: number
+  readonly unwilling: SortedSet<NodeId>
+  readonly restarted: SortedSet<NodeId>
+  readonly revoked: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type OwnershipGiven = Given<OwnershipConfig>
+type OwnershipReading = Reading<OwnershipConfig, OwnershipState>
+type OwnershipWork = Work<OwnershipConfig, OwnershipState>
+
+/** The state before `start`. */
+function freshOfOwnership(): OwnershipState {
+  return {
+    winners: emptyMap<number, NodeId>(),
+    latest: 0,
+    unwilling: emptySet<NodeId>(),
+    restarted: emptySet<NodeId>(),
+    revoked: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOwnership(state: OwnershipState): Open<OwnershipState> {
+  return {
+    winners: state.winners,
+    latest: state.latest,
+    unwilling: state.unwilling,
+    restarted: state.restarted,
+    revoked: state.revoked,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOwnership(name: string): Reaction<OwnershipWork> {
+  return match<string, Reaction<OwnershipWork>>(name)
+    .with('start', () => () => {})
+    .with('Elected', () => (x, { body, at }) => onElected(x, body as Elected, at))
+    .with('Standing', () => (x, { body, at }) => onStanding(x, body as Standing, at))
+    .with('WriteTicket', () => (x, { body, at }) => onWriteTicket(x, body as WriteTicket, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
+    .with('RevokeCompleted', () => (x, { at }) => onRevokeCompleted(x, at))
+    .with('GrantTicket', () => (x, { at }) => onGrantTicket(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/models/registry.mu:23 */
+function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): void {
+  const { state } = x
+  x.assert(0, 'electedByMajority', size(voters) >= 2)
+  x.assert(1, 'oneWinnerPerTerm', (get(state.winners, term) ?? node) === node)
+  x.assert(2, 'arbitratorNeverOwns', node !== 3)
+  state.winners = x.wrote(
+    3,
+    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '27:54')), mapOf<number, NodeId>([[term, node]])),
+  )
+}
+
+/** spec/ticket/models/registry.mu:29 */
+function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void {
+  const { state } = x
+  state.unwilling = x.wrote(
+    4,
+    willing ? without(state.unwilling, setOf<NodeId>([node])) : union(state.unwilling, setOf<NodeId>([node])),
+  )
+}
+
+/** spec/ticket/models/registry.mu:32 */
+function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(5, granted)) return x.refuse(5) // it is revoked there
+  x.assert(6, 'termsNeverDecrease', term >= state.latest)
+  x.assert(7, 'neverToBidZero', !has(state.unwilling, node))
+  x.assert(8, 'staysRevoked', !state.revoked)
+  state.latest = x.wrote(9, term)
+}
+
+/** spec/ticket/models/registry.mu:39 */
+function onCrash(x: OwnershipWork, node: NodeId): void {
+  const { state } = x
+  state.restarted = x.wrote(10, union(state.restarted, setOf<NodeId>([node])))
+}
+
+/** spec/ticket/models/registry.mu:40 */
+function onRevokeCompleted(x: OwnershipWork, node: NodeId): void {
+  const { state } = x
+  state.revoked = x.wrote(11, true)
+}
+
+/** spec/ticket/models/registry.mu:41 */
+function onGrantTicket(x: OwnershipWork, node: NodeId): void {
+  const { state } = x
+  state.revoked = x.wrote(12, false)
+}
+
+const settingsOfOwnership: Settings<OwnershipConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfOwnership: readonly Site[] = [
+  /* 0 */ { kind: 'assert', file, line: 24, column: 31, text: 'size(voters) >= 2' },
+  /* 1 */ { kind: 'assert', file, line: 25, column: 30, text: 'get(winners, term) ?? node == node' },
+  /* 2 */ { kind: 'assert', file, line: 26, column: 33, text: 'node != 3' },
+  /* 3 */ { kind: 'assign', file, line: 27, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
+  /* 4 */ { kind: 'assign', file, line: 30, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
+  /* 5 */ { kind: 'when', file, line: 33, column: 10, text: 'granted', reason: 'it is revoked there' },
+  /* 6 */ { kind: 'assert', file, line: 34, column: 32, text: 'term >= latest' },
+  /* 7 */ { kind: 'assert', file, line: 35, column: 28, text: 'node not in unwilling' },
+  /* 8 */ { kind: 'assert', file, line: 36, column: 26, text: 'not revoked' },
+  /* 9 */ { kind: 'assign', file, line: 37, column: 5, text: 'latest := term', field: 'latest' },
+  /* 10 */ { kind: 'assign', file, line: 39, column: 22, text: 'restarted := restarted + { node }', field: 'restarted' },
+  /* 11 */ { kind: 'assign', file, line: 40, column: 32, text: 'revoked := true', field: 'revoked' },
+  /* 12 */ { kind: 'assign', file, line: 41, column: 28, text: 'revoked := false', field: 'revoked' },
+]
+
+const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
+  state: [
+    { name: 'winners', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'node' } }, durable: false },
+    { name: 'latest', shape: { kind: 'int' }, durable: false },
+    { name: 'unwilling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'restarted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'revoked', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfOwnership,
+  react: reactOfOwnership,
+  draft: (before, write) => produce<OwnershipState, Open<OwnershipState>>(before, write),
+}
+
+/** spec/ticket/models/registry.mu:14 */
+export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
+  kind: 'monitor',
+  name: 'Ownership',
+  module: 'ticket/models/registry',
+  hash: 'c62e9fd1805ba6970b13d20b08e744183ec9e8f3b8c709be6d0e5ba18f413678',
+  config: settingsOfOwnership.fields,
+  phases: [],
+  state: rulesOfOwnership.state,
+  timers: [],
+  receives: [],
+  hears: [
+    ElectedShape,
+    StandingShape,
+    WriteTicketShape,
+    RevokeCompletedShape,
+    GrantTicketShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
+  sends: [],
+  emits: [],
+  sites: sitesOfOwnership,
+  rules: rulesOfOwnership,
+  configure: (self, given) => configure(settingsOfOwnership, self, given),
+  initial: (context, kept) => firstState(rulesOfOwnership, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOwnership, context, state, input, watch),
+  quick: quickStep(rulesOfOwnership, copyOfOwnership),
+}
+
+export interface HandlerConfig {}
+
+export interface HandlerState {
+  readonly broken: boolean
+  readonly hanging: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type HandlerGiven = Given<HandlerConfig>
+type HandlerReading = Reading<HandlerConfig, HandlerState>
+type HandlerWork = Work<HandlerConfig, HandlerState>
+
+/** The state before `start`. */
+function freshOfHandler(): HandlerState {
+  return {
+    broken: false,
+    hanging: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfHandler(state: HandlerState): Open<HandlerState> {
+  return {
+    broken: state.broken,
+    hanging: state.hanging,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfHandler(name: string): Reaction<HandlerWork> {
+  return match<string, Reaction<HandlerWork>>(name)
+    .with('start', () => () => {})
+    .with('Break', () => (x, { body }) => onBreak(x, body as Break))
+    .with('RunHandler', () => (x, { body }) => onRunHandler(x, body as RunHandler))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/models/registry.mu:52 */
+function onBreak(x: HandlerWork, { hangs }: Break): void {
+  const { state } = x
+  state.broken = x.wrote(0, true)
+  state.hanging = x.wrote(1, hangs)
+}
+
+/** spec/ticket/models/registry.mu:56 */
+function onRunHandler(x: HandlerWork, { run }: RunHandler): void {
+  const { state } = x
+  if (x.asked(2, !state.hanging)) {
+    x.emit(HandlerEnded$({ kind: 'HandlerEnded', run, passed: !state.broken }))
+  }
+}
+
+const settingsOfHandler: Settings<HandlerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfHandler: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'broken := true', field: 'broken' },
+  /* 1 */ { kind: 'assign', file, line: 54, column: 5, text: 'hanging := hangs', field: 'hanging' },
+  /* 2 */ { kind: 'if', file, line: 57, column: 8, text: 'not hanging' },
+]
+
+const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
+  state: [
+    { name: 'broken', shape: { kind: 'bool' }, durable: false },
+    { name: 'hanging', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfHandler,
+  react: reactOfHandler,
+  draft: (before, write) => produce<HandlerState, Open<HandlerState>>(before, write),
+}
+
+/** spec/ticket/models/registry.mu:47 */
+export const Handler: Machine<HandlerConfig, HandlerState, {
+  hears: Break | RunHandler,
+  emits: HandlerEnded,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Handler',
+  module: 'ticket/models/registry',
+  hash: '13c2493cfc93808749bb8d3cdfc6c4046caa55b3c67738c4cef9ab45dfabb056',
+  config: settingsOfHandler.fields,
+  phases: [],
+  state: rulesOfHandler.state,
+  timers: [],
+  receives: [],
+  hears: [BreakShape, RunHandlerShape],
+  sends: [],
+  emits: [HandlerEndedShape],
+  sites: sitesOfHandler,
+  rules: rulesOfHandler,
+  configure: (self, given) => configure(settingsOfHandler, self, given),
+  initial: (context, kept) => firstState(rulesOfHandler, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfHandler, context, state, input, watch),
+  quick: quickStep(rulesOfHandler, copyOfHandler),
+}
+
+export interface SuccessorConfig {
+  readonly cluster: NodeId
+  readonly bid: Bid
+}
+
+export interface SuccessorState {
+  readonly begun: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type SuccessorGiven = Given<SuccessorConfig>
+type SuccessorReading = Reading<SuccessorConfig, SuccessorState>
+type SuccessorWork = Work<SuccessorConfig, SuccessorState>
+
+/** The state before `start`. */
+function freshOfSuccessor(): SuccessorState {
+  return {
+    begun: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSuccessor(state: SuccessorState): Open<SuccessorState> {
+  return {
+    begun: state.begun,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSuccessor(name: string): Reaction<SuccessorWork> {
+  return match<string, Reaction<SuccessorWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('CibSurveyed', () => (x, { body, from }) => onCibSurveyed(x, body as CibSurveyed, from))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/models/registry.mu:70 */
+function onStart(x: SuccessorWork): void {
+  const { config } = x
+  x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
+}
+
+/** spec/ticket/models/registry.mu:71 */
+function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
+  const { config, state } = x
+  const partition = Partition$({
+    members: setOf<NodeId>([1]),
+    configured: setOf<NodeId>([1]),
+    quorate: true,
+    fencing: true,
+    needsQuorum: true,
+    maintenance: false,
+  })
+  x.emit(TakeOver$({
+    kind: 'TakeOver',
+    survey: ClusterSurvey$({ partition, grant: has2 ? ClusterGrant$({ remaining: null }) : null }),
+    settings: StoredSettings$({
+      bid: config.bid,
+      attributes: emptyMap<string, string>(),
+      revoked: null,
+      revoking: false,
+      inUse: false,
+      lastOwned: null,
+      granted: false,
+    }),
+  }))
+  if (x.asked(0, !state.begun)) {
+    x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
+  }
+  state.begun = x.wrote(1, true)
+}
+
+const settingsOfSuccessor: Settings<SuccessorConfig> = {
+  fields: [
+    { name: 'cluster', shape: { kind: 'node' }, optional: false },
+    { name: 'bid', shape: BidShape, optional: false },
+  ],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSuccessor: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 85, column: 8, text: 'not begun' },
+  /* 1 */ { kind: 'assign', file, line: 86, column: 5, text: 'begun := true', field: 'begun' },
+]
+
+const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
+  state: [
+    { name: 'begun', shape: { kind: 'bool' }, durable: true },
+  ],
+  fresh: freshOfSuccessor,
+  react: reactOfSuccessor,
+  draft: (before, write) => produce<SuccessorState, Open<SuccessorState>>(before, write),
+}
+
+/**
+ * Reads the cluster at the start of a floating member, in a site with fencing.
+ * (spec/ticket/models/registry.mu:62)
+ */
+export const Successor: Machine<SuccessorConfig, SuccessorState, {
+  hears: never,
+  emits: TakeOver | GrantTicket,
+  messages: CibSurveyed | CibSurvey,
+}> = {
+  kind: 'machine',
+  name: 'Successor',
+  module: 'ticket/models/registry',
+  hash: '3be8391b5137ba0525f3161187110fac3b8ca471a48f5e0c5f7c78994c4972ff',
+  config: settingsOfSuccessor.fields,
+  phases: [],
+  state: rulesOfSuccessor.state,
+  timers: [],
+  receives: [CibSurveyedShape],
+  hears: [],
+  sends: [CibSurveyShape],
+  emits: [TakeOverShape, GrantTicketShape],
+  sites: sitesOfSuccessor,
+  rules: rulesOfSuccessor,
+  configure: (self, given) => configure(settingsOfSuccessor, self, given),
+  initial: (context, kept) => firstState(rulesOfSuccessor, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSuccessor, context, state, input, watch),
+  quick: quickStep(rulesOfSuccessor, copyOfSuccessor),
+}
+
+export interface StopwatchConfig {}
+
+export interface StopwatchState {
+  readonly early: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type StopwatchGiven = Given<StopwatchConfig>
+type StopwatchReading = Reading<StopwatchConfig, StopwatchState>
+type StopwatchWork = Work<StopwatchConfig, StopwatchState>
+
+const waited: Named = waited$({ kind: 'waited' })
+
+/** The state before `start`. */
+function freshOfStopwatch(): StopwatchState {
+  return {
+    early: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfStopwatch(state: StopwatchState): Open<StopwatchState> {
+  return {
+    early: state.early,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfStopwatch(name: string): Reaction<StopwatchWork> {
+  return match<string, Reaction<StopwatchWork>>(name)
+    .with('start', () => () => {})
+    .with('GrantTicket', () => (x, { body }) => onGrantTicketOfStopwatch(x, body as GrantTicket))
+    .with('WriteTicket', () => (x, { body }) => onWriteTicketOfStopwatch(x, body as WriteTicket))
+    .with('waited', () => x => onWaited(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/models/registry.mu:96 */
+function onGrantTicketOfStopwatch(x: StopwatchWork, { immediate }: GrantTicket): void {
+  if (x.asked(0, !immediate)) {
+    x.arm(waited, 5000)
+  }
+}
+
+/** spec/ticket/models/registry.mu:99 */
+function onWriteTicketOfStopwatch(x: StopwatchWork, { granted }: WriteTicket): void {
+  const { state } = x
+  state.early = x.wrote(1, state.early || granted && has(state.armed, waited))
+}
+
+/** spec/ticket/models/registry.mu:100 */
+function onWaited(x: StopwatchWork): void {
+  x.ignore('it only measures the time')
+}
+
+const settingsOfStopwatch: Settings<StopwatchConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfStopwatch: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 97, column: 8, text: 'not immediate' },
+  /* 1 */ { kind: 'assign', file, line: 99, column: 29, text: 'early := early or granted and armed(waited)', field: 'early' },
+]
+
+const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
+  state: [
+    { name: 'early', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfStopwatch,
+  react: reactOfStopwatch,
+  draft: (before, write) => produce<StopwatchState, Open<StopwatchState>>(before, write),
+}
+
+/**
+ * Notes a grant that is written within 5 s of an operator's asking for it.
+ * (spec/ticket/models/registry.mu:91)
+ */
+export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
+  hears: GrantTicket | WriteTicket,
+  emits: never,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Stopwatch',
+  module: 'ticket/models/registry',
+  hash: '5eeb8a4689160d8814441e4f9bfe8c3401b6df1a062cbd984db195b450f81bf3',
+  config: settingsOfStopwatch.fields,
+  phases: [],
+  state: rulesOfStopwatch.state,
+  timers: [{ kind: 'record', name: 'waited', tag: true, fields: [] }],
+  receives: [],
+  hears: [GrantTicketShape, WriteTicketShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfStopwatch,
+  rules: rulesOfStopwatch,
+  configure: (self, given) => configure(settingsOfStopwatch, self, given),
+  initial: (context, kept) => firstState(rulesOfStopwatch, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfStopwatch, context, state, input, watch),
+  quick: quickStep(rulesOfStopwatch, copyOfStopwatch),
+}

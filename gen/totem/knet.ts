@@ -1,0 +1,1398 @@
+// Written by `npm run gen` from spec/totem/knet.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  append,
+  concat,
+  drop,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  includes,
+  intersect,
+  keepPairs,
+  keysOf,
+  mapValues,
+  negate,
+  pairs,
+  put,
+  size,
+  sortBy,
+  union,
+  valuesOf,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+
+/**
+ * The links below a ring, as kronosnet (libknet 1.x) has them on the wire: which are up, which one a message takes, which
+ * message is a duplicate, how large a datagram may be, and which key seals it. Bytes and cryptography are the host's: a frame
+ * comes here once it is opened and its address is checked. Nothing is ever sent again; that is left to Totem.
+ */
+
+const file = 'spec/totem/knet.mu'
+const { delay, div, int, itemAt, maxOf, mod, valueAt } = partialOps(file)
+
+/** One link to one peer. (spec/totem/knet.mu:6) */
+export type Path = Rec & { readonly peer: NodeId; readonly link: number }
+
+/**
+ * `pongCount`: a link is up with one pong more than this. `leastMtu`, `mostMtu`: sizes of IP packets, in bytes.
+ * (spec/totem/knet.mu:9)
+ */
+export type LinkOptions = Rec & {
+  readonly priority: number
+  readonly interval: number
+  readonly timeout: number
+  readonly pongCount: number
+  readonly leastMtu: number
+  readonly mostMtu: number
+}
+
+/** Which of the links that are up a message takes: the best one, all, or each in turn. (spec/totem/knet.mu:12) */
+export type LinkMode = 'Passive' | 'Active' | 'RoundRobin'
+
+/** Why a frame goes no further. (spec/totem/knet.mu:15) */
+export type Discard = 'Duplicate' | 'StalePong' | 'Unreachable'
+
+/** Down: a message for these peers. `Carry` says with which number and over what. (spec/totem/knet.mu:18) */
+export type Submit = Rec & { readonly kind: 'Submit'; readonly receivers: SortedSet<NodeId> }
+
+/** spec/totem/knet.mu:19 */
+export type Carry = Rec & {
+  readonly kind: 'Carry'
+  readonly seq: number
+  readonly paths: List<Path>
+  readonly overUdpu: SortedSet<NodeId>
+}
+
+/** Up: a whole message. It is `Accepted` or `Discarded`. (spec/totem/knet.mu:21) */
+export type GotData = Rec & { readonly kind: 'GotData'; readonly path: Path; readonly seq: number }
+
+/** spec/totem/knet.mu:22 */
+export type Accepted = Rec & { readonly kind: 'Accepted' }
+
+/** spec/totem/knet.mu:23 */
+export type Discarded = Rec & { readonly kind: 'Discarded'; readonly reason: Discard }
+
+/**
+ * Up: a message without a frame of knet, as earlier releases of Muster send whatever their configuration says.
+ * (spec/totem/knet.mu:25)
+ */
+export type GotUdpu = Rec & { readonly kind: 'GotUdpu'; readonly peer: NodeId }
+
+/**
+ * `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
+ * (spec/totem/knet.mu:28)
+ */
+export type SendPing = Rec & {
+  readonly kind: 'SendPing'
+  readonly path: Path
+  readonly stamp: number
+  readonly seq: number
+  readonly timed: boolean
+}
+
+/** spec/totem/knet.mu:29 */
+export type GotPing = Rec & {
+  readonly kind: 'GotPing'
+  readonly path: Path
+  readonly stamp: number
+  readonly seq: number
+}
+
+/** spec/totem/knet.mu:30 */
+export type SendPong = Rec & { readonly kind: 'SendPong'; readonly path: Path; readonly stamp: number }
+
+/** spec/totem/knet.mu:31 */
+export type GotPong = Rec & { readonly kind: 'GotPong'; readonly path: Path; readonly stamp: number }
+
+/** Down: the host has configured other peers, links or options. (spec/totem/knet.mu:34) */
+export type Relinked = Rec & { readonly kind: 'Relinked' }
+
+/** spec/totem/knet.mu:35 */
+export type LinkUp = Rec & { readonly kind: 'LinkUp'; readonly path: Path }
+
+/** spec/totem/knet.mu:36 */
+export type LinkDown = Rec & { readonly kind: 'LinkDown'; readonly path: Path }
+
+/** Out: the peer counts anew, and fragments that it sent before belong to nothing. (spec/totem/knet.mu:38) */
+export type Renumbered = Rec & { readonly kind: 'Renumbered'; readonly peer: NodeId }
+
+/**
+ * Numbers that did not come, both ends included. Most never will: a sender has one counter for all its peers.
+ * (spec/totem/knet.mu:43)
+ */
+export type Gap = Rec & { readonly low: number; readonly high: number }
+
+/**
+ * Everything up to `newest` came, but for the gaps. These numbers do not wrap; those on the wire do.
+ * (spec/totem/knet.mu:45)
+ */
+export type Seen = Rec & { readonly newest: number; readonly gaps: List<Gap> }
+
+/**
+ * Only a pong with a stamp above `answered` counts. `misses`: how often the wait for one has run out since the last.
+ * (spec/totem/knet.mu:72)
+ */
+export type Health = Rec & { readonly pongs: number; readonly answered: number; readonly misses: number }
+
+/** What the latest ping of a peer said. (spec/totem/knet.mu:75) */
+export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
+
+/** `bytes`: of the whole IP packet. (spec/totem/knet.mu:278) */
+export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
+
+/** spec/totem/knet.mu:279 */
+export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
+
+/** spec/totem/knet.mu:280 */
+export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
+
+/** spec/totem/knet.mu:281 */
+export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
+
+/** Out: a search has ended with another size than it began with. (spec/totem/knet.mu:283) */
+export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
+
+/**
+ * `good` gets through, `bad` does not, `trying` is under way; `before` was the MTU when the search began.
+ * (spec/totem/knet.mu:286)
+ */
+export type Search = Rec & {
+  readonly good: number
+  readonly bad: number
+  readonly trying: number
+  readonly before: number
+}
+
+/**
+ * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
+ * (spec/totem/knet.mu:350)
+ */
+export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
+
+/** Down: corosync says over the ring that every member has read it. (spec/totem/knet.mu:352) */
+export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
+
+/** Up: a peer's frame opened with this generation. (spec/totem/knet.mu:354) */
+export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
+
+/** Out: from now on only the newest generation opens anything. (spec/totem/knet.mu:356) */
+export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
+
+export const PathShape: RecordShape = {
+  kind: 'record',
+  name: 'Path',
+  tag: false,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }, { name: 'link', shape: { kind: 'int' } }],
+}
+
+export const LinkOptionsShape: RecordShape = {
+  kind: 'record',
+  name: 'LinkOptions',
+  tag: false,
+  fields: [
+    { name: 'priority', shape: { kind: 'int' } },
+    { name: 'interval', shape: { kind: 'duration' } },
+    { name: 'timeout', shape: { kind: 'duration' } },
+    { name: 'pongCount', shape: { kind: 'int' } },
+    { name: 'leastMtu', shape: { kind: 'int' } },
+    { name: 'mostMtu', shape: { kind: 'int' } },
+  ],
+}
+
+export const LinkModeShape: EnumShape = {
+  kind: 'enum',
+  name: 'LinkMode',
+  cases: [{ name: 'Passive', fields: [] }, { name: 'Active', fields: [] }, { name: 'RoundRobin', fields: [] }],
+}
+
+export const DiscardShape: EnumShape = {
+  kind: 'enum',
+  name: 'Discard',
+  cases: [{ name: 'Duplicate', fields: [] }, { name: 'StalePong', fields: [] }, { name: 'Unreachable', fields: [] }],
+}
+
+export const SubmitShape: RecordShape = {
+  kind: 'record',
+  name: 'Submit',
+  tag: true,
+  fields: [{ name: 'receivers', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const CarryShape: RecordShape = {
+  kind: 'record',
+  name: 'Carry',
+  tag: true,
+  fields: [
+    { name: 'seq', shape: { kind: 'int' } },
+    { name: 'paths', shape: { kind: 'list', of: PathShape } },
+    { name: 'overUdpu', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const GotDataShape: RecordShape = {
+  kind: 'record',
+  name: 'GotData',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'seq', shape: { kind: 'int' } }],
+}
+
+export const AcceptedShape: RecordShape = { kind: 'record', name: 'Accepted', tag: true, fields: [] }
+
+export const DiscardedShape: RecordShape = {
+  kind: 'record',
+  name: 'Discarded',
+  tag: true,
+  fields: [{ name: 'reason', shape: DiscardShape }],
+}
+
+export const GotUdpuShape: RecordShape = {
+  kind: 'record',
+  name: 'GotUdpu',
+  tag: true,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }],
+}
+
+export const SendPingShape: RecordShape = {
+  kind: 'record',
+  name: 'SendPing',
+  tag: true,
+  fields: [
+    { name: 'path', shape: PathShape },
+    { name: 'stamp', shape: { kind: 'int' } },
+    { name: 'seq', shape: { kind: 'int' } },
+    { name: 'timed', shape: { kind: 'bool' } },
+  ],
+}
+
+export const GotPingShape: RecordShape = {
+  kind: 'record',
+  name: 'GotPing',
+  tag: true,
+  fields: [
+    { name: 'path', shape: PathShape },
+    { name: 'stamp', shape: { kind: 'int' } },
+    { name: 'seq', shape: { kind: 'int' } },
+  ],
+}
+
+export const SendPongShape: RecordShape = {
+  kind: 'record',
+  name: 'SendPong',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'stamp', shape: { kind: 'int' } }],
+}
+
+export const GotPongShape: RecordShape = {
+  kind: 'record',
+  name: 'GotPong',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'stamp', shape: { kind: 'int' } }],
+}
+
+export const RelinkedShape: RecordShape = { kind: 'record', name: 'Relinked', tag: true, fields: [] }
+
+export const LinkUpShape: RecordShape = {
+  kind: 'record',
+  name: 'LinkUp',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }],
+}
+
+export const LinkDownShape: RecordShape = {
+  kind: 'record',
+  name: 'LinkDown',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }],
+}
+
+export const RenumberedShape: RecordShape = {
+  kind: 'record',
+  name: 'Renumbered',
+  tag: true,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }],
+}
+
+export const GapShape: RecordShape = {
+  kind: 'record',
+  name: 'Gap',
+  tag: false,
+  fields: [{ name: 'low', shape: { kind: 'int' } }, { name: 'high', shape: { kind: 'int' } }],
+}
+
+export const SeenShape: RecordShape = {
+  kind: 'record',
+  name: 'Seen',
+  tag: false,
+  fields: [{ name: 'newest', shape: { kind: 'int' } }, { name: 'gaps', shape: { kind: 'list', of: GapShape } }],
+}
+
+export const HealthShape: RecordShape = {
+  kind: 'record',
+  name: 'Health',
+  tag: false,
+  fields: [
+    { name: 'pongs', shape: { kind: 'int' } },
+    { name: 'answered', shape: { kind: 'int' } },
+    { name: 'misses', shape: { kind: 'int' } },
+  ],
+}
+
+export const HeartbeatShape: RecordShape = {
+  kind: 'record',
+  name: 'Heartbeat',
+  tag: false,
+  fields: [{ name: 'stamp', shape: { kind: 'int' } }, { name: 'seq', shape: { kind: 'int' } }],
+}
+
+export const SendProbeShape: RecordShape = {
+  kind: 'record',
+  name: 'SendProbe',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const GotProbeShape: RecordShape = {
+  kind: 'record',
+  name: 'GotProbe',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const SendProbeReplyShape: RecordShape = {
+  kind: 'record',
+  name: 'SendProbeReply',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const GotProbeReplyShape: RecordShape = {
+  kind: 'record',
+  name: 'GotProbeReply',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const MtuChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'MtuChanged',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const SearchShape: RecordShape = {
+  kind: 'record',
+  name: 'Search',
+  tag: false,
+  fields: [
+    { name: 'good', shape: { kind: 'int' } },
+    { name: 'bad', shape: { kind: 'int' } },
+    { name: 'trying', shape: { kind: 'int' } },
+    { name: 'before', shape: { kind: 'int' } },
+  ],
+}
+
+export const KeyLoadedShape: RecordShape = { kind: 'record', name: 'KeyLoaded', tag: true, fields: [] }
+
+export const KeyActivatedShape: RecordShape = { kind: 'record', name: 'KeyActivated', tag: true, fields: [] }
+
+export const KeyUsedShape: RecordShape = {
+  kind: 'record',
+  name: 'KeyUsed',
+  tag: true,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }, { name: 'generation', shape: { kind: 'int' } }],
+}
+
+export const KeysRetiredShape: RecordShape = { kind: 'record', name: 'KeysRetired', tag: true, fields: [] }
+
+const Gap$ = maker<Gap>('low', 'high')
+const Seen$ = maker<Seen>('newest', 'gaps')
+const beat$ = maker<Beat>('kind', 'link')
+const pong$ = maker<Pong>('kind', 'path')
+const trust$ = maker<Trust>('kind', 'peer')
+const Path$ = maker<Path>('peer', 'link')
+const Discarded$ = maker<Discarded>('kind', 'reason')
+const Health$ = maker<Health>('pongs', 'answered', 'misses')
+const SendPong$ = maker<SendPong>('kind', 'path', 'stamp')
+const Renumbered$ = maker<Renumbered>('kind', 'peer')
+const Heartbeat$ = maker<Heartbeat>('stamp', 'seq')
+const Carry$ = maker<Carry>('kind', 'seq', 'paths', 'overUdpu')
+const Accepted$ = maker<Accepted>('kind')
+const SendPing$ = maker<SendPing>('kind', 'path', 'stamp', 'seq', 'timed')
+const LinkUp$ = maker<LinkUp>('kind', 'path')
+const LinkDown$ = maker<LinkDown>('kind', 'path')
+const reply$ = maker<Reply>('kind', 'path')
+const again$ = maker<Again>('kind', 'path')
+const SendProbeReply$ = maker<SendProbeReply>('kind', 'path', 'bytes')
+const Search$ = maker<Search>('good', 'bad', 'trying', 'before')
+const MtuChanged$ = maker<MtuChanged>('kind', 'path', 'bytes')
+const SendProbe$ = maker<SendProbe>('kind', 'path', 'bytes')
+const linger$ = maker<Named>('kind')
+const KeysRetired$ = maker<KeysRetired>('kind')
+
+/** A message that is overtaken by more gaps than these is taken for a duplicate. */
+export const mostGaps: number = 64
+
+/**
+ * How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind.
+ * (spec/totem/knet.mu:51)
+ */
+export function ahead(seq: number, base: number, numbers: number): number {
+  return int(
+    mod(int(int(seq - base, '51:53') + div(numbers, 2, '51:66'), '51:53'), numbers, '51:52') - div(numbers, 2, '51:95'),
+    '51:52',
+  )
+}
+
+/** spec/totem/knet.mu:53 */
+export function isNew(seen: Seen, n: number): boolean {
+  return n > seen.newest || seen.gaps.items.some(gap => gap.low <= n && n <= gap.high)
+}
+
+/** spec/totem/knet.mu:55 */
+export function latest(gaps: List<Gap>): List<Gap> {
+  return size(gaps) > int(2 * mostGaps, '55:57') ? drop(gaps, int(size(gaps) - mostGaps, '55:86')) : gaps
+}
+
+/** The sender has got as far as `n`, and none of these came. (spec/totem/knet.mu:58) */
+export function skipped(seen: Seen, n: number): Seen {
+  return Seen$({ newest: n, gaps: latest(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '58:91'), high: n }))) })
+}
+
+/** After a number that is new. (spec/totem/knet.mu:61) */
+export function marked(seen: Seen, n: number): Seen {
+  if (n === int(seen.newest + 1, '62:11')) {
+    return alter(seen, { newest: n })
+  }
+  if (n > seen.newest) {
+    return alter(skipped(seen, int(n - 1, '63:45')), { newest: n })
+  }
+  const below = new List<Gap>(
+    seen.gaps.items.filter(gap => gap.low < n).map(
+      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '64:43')) })
+    ),
+  )
+  const above = new List<Gap>(
+    seen.gaps.items.filter(gap2 => gap2.high > n).map(
+      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '65:33')), high: gap2.high })
+    ),
+  )
+  return alter(seen, { gaps: latest(concat(below, above)) })
+}
+
+export interface LinksConfig {
+  /** Without this node. */
+  readonly peers: SortedSet<NodeId>
+  readonly links: SortedMap<number, LinkOptions>
+  readonly mode: LinkMode
+  /** So many pings go unanswered within a link's timeout before it is down. libknet sends one or two. */
+  readonly tries: number
+  /** The last link to a peer has so many times as long: there is none to switch to, and the peer may only be busy. */
+  readonly lastChance: number
+  /** Sequence numbers wrap here. */
+  readonly numbers: number
+  /** No ping is overtaken by so many messages, and no peer is left without a ping for more. */
+  readonly stride: number
+  /** The stamp to begin with. A host that keeps nothing on disk gives its monotonic clock in microseconds. */
+  readonly epoch: number
+}
+
+export interface LinksState {
+  readonly clock: number
+  /** Pongs to an earlier life do not count. */
+  readonly born: number
+  readonly seq: number
+  readonly health: SortedMap<Path, Health>
+  /** By peer: the links that are up, the one to take next first. */
+  readonly usable: SortedMap<NodeId, List<number>>
+  readonly heard: SortedMap<NodeId, Heartbeat>
+  readonly windows: SortedMap<NodeId, Seen>
+  readonly udpu: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type LinksGiven = Given<LinksConfig>
+type LinksReading = Reading<LinksConfig, LinksState>
+type LinksWork = Work<LinksConfig, LinksState>
+
+/** Both are armed for what the options of their link say. */
+type Beat = Rec & { readonly kind: 'beat'; readonly link: number }
+const beat = (link: number): Beat => beat$({ kind: 'beat', link })
+
+type Pong = Rec & { readonly kind: 'pong'; readonly path: Path }
+const pong = (path: Path): Pong => pong$({ kind: 'pong', path })
+
+/** Runs while a peer's stamps rise. After it any stamp is believed: a machine that boots begins its clock anew. */
+type Trust = Rec & { readonly kind: 'trust'; readonly peer: NodeId }
+const trust = (peer: NodeId): Trust => trust$({ kind: 'trust', peer })
+
+/** The state before `start`. */
+function freshOfLinks({ config }: LinksGiven): LinksState {
+  return {
+    clock: config.epoch,
+    born: 0,
+    seq: 0,
+    health: emptyMap<Path, Health>(),
+    usable: emptyMap<NodeId, List<number>>(),
+    heard: emptyMap<NodeId, Heartbeat>(),
+    windows: emptyMap<NodeId, Seen>(),
+    udpu: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfLinks(state: LinksState): Open<LinksState> {
+  return {
+    clock: state.clock,
+    born: state.born,
+    seq: state.seq,
+    health: state.health,
+    usable: state.usable,
+    heard: state.heard,
+    windows: state.windows,
+    udpu: state.udpu,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfLinks(name: string): Reaction<LinksWork> {
+  return match<string, Reaction<LinksWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('beat', () => (x, { body }) => onBeat(x, body as Beat))
+    .with('Relinked', () => x => onRelinked(x))
+    .with('GotPong', () => (x, { body }) => onGotPong(x, body as GotPong))
+    .with('pong', () => (x, { body }) => onPong(x, body as Pong))
+    .with('GotPing', () => (x, { body }) => onGotPing(x, body as GotPing))
+    .with('trust', () => ignoring('it is only asked whether it runs'))
+    .with('Submit', () => (x, { body }) => onSubmit(x, body as Submit))
+    .with('GotData', () => (x, { body }) => onGotData(x, body as GotData))
+    .with('GotUdpu', () => (x, { body }) => onGotUdpu(x, body as GotUdpu))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/totem/knet.mu:127 */
+function onStart(x: LinksWork): void {
+  const { config, state } = x
+  state.born = x.wrote(7, state.clock)
+  for (const link of keysOf(config.links).items) {
+    heartbeat(x, link)
+  }
+}
+
+/** spec/totem/knet.mu:131 */
+function onBeat(x: LinksWork, { link }: Beat): void {
+  const { config } = x
+  if (!x.asked(8, has(config.links, link))) return x.refuse(8) // the link was removed
+  heartbeat(x, link)
+}
+
+/** What was removed is not pinged, so no missing pong would take it down. (spec/totem/knet.mu:141) */
+function onRelinked(x: LinksWork): void {
+  const { config, state } = x
+  state.health = x.wrote(9, keepPairs(state.health, (path, known) => isConfigured(x, path)))
+  for (const [peer, links] of pairs(state.usable)) {
+    for (const link of links.items) {
+      if (x.asked(10, !isConfigured(x, Path$({ peer, link })))) {
+        lower(x, Path$({ peer, link }))
+      }
+    }
+  }
+  state.usable = x.wrote(11, mapValues(state.usable, links2 => ranked(x, links2)))
+  state.udpu = x.wrote(12, intersect(state.udpu, config.peers))
+  for (const link2 of keysOf(config.links).items) {
+    heartbeat(x, link2)
+  }
+}
+
+/** spec/totem/knet.mu:162 */
+function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
+  const { config, state } = x
+  const before2 = healthOf(x, path)
+  if (x.asked(13, stamp <= before2.answered || stamp > state.clock)) {
+    x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
+  } else {
+    const enough = int(valueAt(config.links, path.link, '167:20').pongCount + 1, '167:20')
+    state.health = x.wrote(
+      14,
+      put(
+        state.health,
+        path,
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '168:41'), enough), answered: stamp, misses: 0 }),
+      ),
+    )
+    x.cancel(pong(path))
+    if (x.asked(15, valueAt(state.health, path, '170:10').pongs === enough)) {
+      raise(x, path)
+    }
+  }
+}
+
+/** spec/totem/knet.mu:174 */
+function onPong(x: LinksWork, { path }: Pong): void {
+  const { config, state } = x
+  if (!x.asked(16, isConfigured(x, path))) return x.refuse(16) // the link or the peer was removed
+  const misses = int(healthOf(x, path).misses + 1, '176:18')
+  const allowed: number = same(linksTo(x, path.peer), List.of<number>(path.link))
+    ? int(config.tries * config.lastChance, '177:61')
+    : config.tries
+  if (x.asked(17, misses < allowed)) {
+    state.health = x.wrote(18, put(state.health, path, alter(healthOf(x, path), { misses })))
+    if (x.asked(19, isUp(x, path))) {
+      ping(x, path, true)
+    } else {
+      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '183:37')), '183:9'))
+    }
+  } else {
+    state.health = x.wrote(20, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
+    lower(x, path)
+  }
+}
+
+/** spec/totem/knet.mu:203 */
+function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
+  const { config, state } = x
+  x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
+  const peer = path.peer
+  // an old ping says nothing of the peer's numbers
+  if (!x.asked(
+    21,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '206:44').stamp,
+  )) return x.refuse(21)
+  if (x.asked(22, countsAnew(x, peer, theirs))) {
+    state.windows = x.wrote(23, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
+    x.emit(Renumbered$({ kind: 'Renumbered', peer }))
+  } else if (x.asked(24, lead(x, peer, theirs) >= config.stride)) {
+    state.windows = x.wrote(
+      25,
+      put(
+        state.windows,
+        peer,
+        skipped(
+          valueAt(state.windows, peer, '211:32'),
+          int(valueAt(state.windows, peer, '211:47').newest + lead(x, peer, theirs), '211:47'),
+        ),
+      ),
+    )
+  }
+  state.heard = x.wrote(26, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
+  x.arm(
+    trust(peer),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '115:33'), '115:29'), '214:5'),
+  )
+}
+
+/** spec/totem/knet.mu:228 */
+function onSubmit(x: LinksWork, { receivers }: Submit): void {
+  const { config, state } = x
+  let paths: List<Path> = List.of<Path>()
+  for (const peer of receivers.items) {
+    const links = linksTo(x, peer)
+    for (const link of links.items) {
+      if (x.asked(27, config.mode === 'Active' || link === itemAt(links, 0, '233:45'))) {
+        paths = append(paths, Path$({ peer, link }))
+      }
+    }
+    if (x.asked(28, config.mode === 'RoundRobin' && size(links) > 1)) {
+      state.usable = x.wrote(29, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '236:48'))))
+    }
+  }
+  if (x.asked(30, size(paths) !== 0)) {
+    state.seq = x.wrote(31, int(mod(state.seq, int(config.numbers - 1, '240:38'), '240:29') + 1, '240:29'))
+  }
+  x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
+  if (x.asked(32, size(paths) !== 0 && mod(state.seq, config.stride, '242:24') === 0)) {
+    for (const link2 of keysOf(config.links).items) {
+      pingAll(x, link2, false)
+    }
+  }
+}
+
+/** spec/totem/knet.mu:247 */
+function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
+  const { config, state } = x
+  const peer = path.peer
+  if (x.asked(33, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
+    x.emit(Discarded$({ kind: 'Discarded', reason: 'Unreachable' }))
+  } else {
+    if (x.asked(34, !has(state.windows, peer))) {
+      state.windows = x.wrote(
+        35,
+        put(
+          state.windows,
+          peer,
+          skipped(Seen$({ newest: int(theirs - config.stride, '253:47'), gaps: List.of<Gap>() }), theirs),
+        ),
+      )
+    }
+    const n = int(valueAt(state.windows, peer, '255:15').newest + lead(x, peer, theirs), '255:15')
+    if (x.asked(36, isNew(valueAt(state.windows, peer, '256:16'), n))) {
+      state.windows = x.wrote(37, put(state.windows, peer, marked(valueAt(state.windows, peer, '257:33'), n)))
+      if (x.asked(38, size(linksTo(x, peer)) === 0)) {
+        raise(x, path)
+      }
+      x.emit(Accepted$({ kind: 'Accepted' }))
+    } else {
+      x.emit(Discarded$({ kind: 'Discarded', reason: 'Duplicate' }))
+    }
+  }
+}
+
+/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/totem/knet.mu:268) */
+function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
+  const { state } = x
+  if (!x.asked(39, size(linksTo(x, peer)) === 0)) return x.refuse(39) // it speaks knet
+  state.udpu = x.wrote(40, union(state.udpu, setOf<NodeId>([peer])))
+  x.emit(Accepted$({ kind: 'Accepted' }))
+}
+
+/** spec/totem/knet.mu:135 */
+function heartbeat(x: LinksWork, link: number): void {
+  const { config } = x
+  pingAll(x, link, true)
+  x.arm(beat(link), delay(valueAt(config.links, link, '137:24').interval, '137:5'))
+}
+
+/** spec/totem/knet.mu:153 */
+function pingAll(x: LinksWork, link: number, timed: boolean): void {
+  const { config } = x
+  for (const peer of config.peers.items) {
+    ping(x, Path$({ peer, link }), timed)
+  }
+}
+
+/** spec/totem/knet.mu:156 */
+function ping(x: LinksWork, path: Path, timed: boolean): void {
+  const { config, state } = x
+  state.clock = x.wrote(0, int(state.clock + 1, '157:14'))
+  x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
+  if (x.asked(1, !has(state.armed, pong(path)))) {
+    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '159:60')), '159:32'))
+  }
+}
+
+/** spec/totem/knet.mu:191 */
+function raise(x: LinksWork, path: Path): void {
+  const { state } = x
+  if (!x.asked(2, !isUp(x, path))) return // it is up already
+  const key = path.peer
+  state.usable = x.wrote(3, put(state.usable, key, ranked(x, append(linksTo(x, path.peer), path.link))))
+  state.udpu = x.wrote(4, without(state.udpu, setOf<NodeId>([path.peer])))
+  x.emit(LinkUp$({ kind: 'LinkUp', path }))
+}
+
+/** spec/totem/knet.mu:197 */
+function lower(x: LinksWork, path: Path): void {
+  const { state } = x
+  if (!x.asked(5, isUp(x, path))) return // it is down already
+  const key = path.peer
+  state.usable = x.wrote(
+    6,
+    put(state.usable, key, new List<number>(linksTo(x, path.peer).items.filter(link => link !== path.link))),
+  )
+  x.emit(LinkDown$({ kind: 'LinkDown', path }))
+}
+
+/**
+ * The timeout counts from the last pong, this from the ping after it: a node that was held up itself blames no link.
+ * (spec/totem/knet.mu:118)
+ */
+function patience({ config }: LinksGiven, options: LinkOptions): number {
+  return div(
+    Math.max(int(options.timeout - options.interval, '119:9'), div(options.timeout, 2, '119:45')),
+    config.tries,
+    '119:5',
+  )
+}
+
+/** spec/totem/knet.mu:120 */
+function healthOf({ state }: LinksReading, path: Path): Health {
+  return get(state.health, path) ?? Health$({ pongs: 0, answered: state.born, misses: 0 })
+}
+
+/** spec/totem/knet.mu:121 */
+function linksTo({ state }: LinksReading, peer: NodeId): List<number> {
+  return get(state.usable, peer) ?? List.of<number>()
+}
+
+/** spec/totem/knet.mu:122 */
+function isUp(x: LinksReading, path: Path): boolean {
+  return includes(linksTo(x, path.peer), path.link)
+}
+
+/** spec/totem/knet.mu:123 */
+function isConfigured({ config }: LinksGiven, path: Path): boolean {
+  return has(config.peers, path.peer) && has(config.links, path.link)
+}
+
+/** The highest priority first, and of equals the lowest number. (spec/totem/knet.mu:125) */
+function ranked({ config }: LinksGiven, links: List<number>): List<number> {
+  return new List<number>(
+    sortBy(
+      links.items,
+      link => [int(link - int(8 * valueAt(config.links, link, '125:82').priority, '125:78'), '125:71')],
+    ),
+  )
+}
+
+/** spec/totem/knet.mu:218 */
+function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
+  return ahead(theirs, valueAt(state.windows, peer, '218:57').newest, config.numbers)
+}
+
+/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/totem/knet.mu:221) */
+function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
+  const { config, state } = x
+  if (!has(state.windows, peer) || lead(x, peer, theirs) < negate(config.stride)) {
+    return true
+  }
+  if (!has(state.heard, peer)) {
+    return false
+  }
+  const before2 = valueAt(state.heard, peer, '224:18').seq
+  return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
+}
+
+const settingsOfLinks: Settings<LinksConfig> = {
+  fields: [
+    { name: 'peers', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
+    { name: 'links', shape: { kind: 'map', key: { kind: 'int' }, of: LinkOptionsShape }, optional: false },
+    { name: 'mode', shape: LinkModeShape, optional: true },
+    { name: 'tries', shape: { kind: 'int' }, optional: true },
+    { name: 'lastChance', shape: { kind: 'int' }, optional: true },
+    { name: 'numbers', shape: { kind: 'int' }, optional: true },
+    { name: 'stride', shape: { kind: 'int' }, optional: true },
+    { name: 'epoch', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    mode: () => 'Passive',
+    tries: () => 3,
+    lastChance: () => 4,
+    numbers: () => 65536,
+    stride: () => 8191,
+    epoch: () => 0,
+  },
+  requires: [
+    { holds: ({ config }) => size(config.links) > 0, reason: 'there is no link' },
+    {
+      holds: ({ config }) => int(2 * config.stride, '95:11') < config.numbers,
+      reason: 'peers could not tell a later number from an earlier one',
+    },
+  ],
+}
+
+const sitesOfLinks: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 157, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 159, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 192, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 193, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
+  /* 4 */ { kind: 'assign', file, line: 194, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
+  /* 5 */ { kind: 'when', file, line: 198, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 6 */ { kind: 'assign', file, line: 199, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 7 */ { kind: 'assign', file, line: 128, column: 5, text: 'born := clock', field: 'born' },
+  /* 8 */ { kind: 'when', file, line: 132, column: 10, text: 'link in config.links', reason: 'the link was removed' },
+  /* 9 */ { kind: 'assign', file, line: 142, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
+  /* 10 */ { kind: 'if', file, line: 145, column: 12, text: 'not isConfigured(Path(peer, link))' },
+  /* 11 */ { kind: 'assign', file, line: 148, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
+  /* 12 */ { kind: 'assign', file, line: 149, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
+  /* 13 */ { kind: 'if', file, line: 164, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 14 */ { kind: 'assign', file, line: 168, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 15 */ { kind: 'if', file, line: 170, column: 10, text: 'health[path].pongs == enough' },
+  /* 16 */ { kind: 'when', file, line: 175, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
+  /* 17 */ { kind: 'if', file, line: 178, column: 8, text: 'misses < allowed' },
+  /* 18 */ { kind: 'assign', file, line: 179, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 19 */ { kind: 'if', file, line: 180, column: 10, text: 'isUp(path)' },
+  /* 20 */ { kind: 'assign', file, line: 186, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 21 */ { kind: 'when', file, line: 206, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
+  /* 22 */ { kind: 'if', file, line: 207, column: 8, text: 'countsAnew(peer, theirs)' },
+  /* 23 */ { kind: 'assign', file, line: 208, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 24 */ { kind: 'if', file, line: 210, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 25 */ { kind: 'assign', file, line: 211, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 26 */ { kind: 'assign', file, line: 213, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 27 */ { kind: 'if', file, line: 233, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 28 */ { kind: 'if', file, line: 235, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 29 */ { kind: 'assign', file, line: 236, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 30 */ { kind: 'if', file, line: 240, column: 8, text: 'paths != []' },
+  /* 31 */ { kind: 'assign', file, line: 240, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 32 */ { kind: 'if', file, line: 242, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 33 */ { kind: 'if', file, line: 249, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 34 */ { kind: 'if', file, line: 252, column: 10, text: 'peer not in windows' },
+  /* 35 */ { kind: 'assign', file, line: 253, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 36 */ { kind: 'if', file, line: 256, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 37 */ { kind: 'assign', file, line: 257, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
+  /* 38 */ { kind: 'if', file, line: 259, column: 12, text: 'linksTo(peer) == []' },
+  /* 39 */ { kind: 'when', file, line: 269, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
+  /* 40 */ { kind: 'assign', file, line: 270, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+]
+
+const rulesOfLinks: Rules<LinksConfig, LinksState> = {
+  state: [
+    { name: 'clock', shape: { kind: 'int' }, durable: true },
+    { name: 'born', shape: { kind: 'int' }, durable: false },
+    { name: 'seq', shape: { kind: 'int' }, durable: false },
+    { name: 'health', shape: { kind: 'map', key: PathShape, of: HealthShape }, durable: false },
+    {
+      name: 'usable',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'int' } } },
+      durable: false,
+    },
+    { name: 'heard', shape: { kind: 'map', key: { kind: 'node' }, of: HeartbeatShape }, durable: false },
+    { name: 'windows', shape: { kind: 'map', key: { kind: 'node' }, of: SeenShape }, durable: false },
+    { name: 'udpu', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfLinks,
+  react: reactOfLinks,
+  draft: (before, write) => produce<LinksState, Open<LinksState>>(before, write),
+}
+
+/** spec/totem/knet.mu:77 */
+export const Links: Machine<LinksConfig, LinksState, {
+  hears: Relinked | GotPong | GotPing | Submit | GotData | GotUdpu,
+  emits: SendPing | LinkUp | LinkDown | Discarded | SendPong | Renumbered | Carry | Accepted,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Links',
+  module: 'totem/knet',
+  hash: '2e478d5a7bc94c2e04fa86601fb9da29116fdf12772487be671b97409f938ea1',
+  config: settingsOfLinks.fields,
+  phases: [],
+  state: rulesOfLinks.state,
+  timers: [
+    { kind: 'record', name: 'beat', tag: true, fields: [{ name: 'link', shape: { kind: 'int' } }] },
+    { kind: 'record', name: 'pong', tag: true, fields: [{ name: 'path', shape: PathShape }] },
+    { kind: 'record', name: 'trust', tag: true, fields: [{ name: 'peer', shape: { kind: 'node' } }] },
+  ],
+  receives: [],
+  hears: [RelinkedShape, GotPongShape, GotPingShape, SubmitShape, GotDataShape, GotUdpuShape],
+  sends: [],
+  emits: [
+    SendPingShape,
+    LinkUpShape,
+    LinkDownShape,
+    DiscardedShape,
+    SendPongShape,
+    RenumberedShape,
+    CarryShape,
+    AcceptedShape,
+  ],
+  sites: sitesOfLinks,
+  rules: rulesOfLinks,
+  configure: (self, given) => configure(settingsOfLinks, self, given),
+  initial: (context, kept) => firstState(rulesOfLinks, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfLinks, context, state, input, watch),
+  quick: quickStep(rulesOfLinks, copyOfLinks),
+}
+
+export interface PathMtuConfig {
+  readonly links: SortedMap<number, LinkOptions>
+  readonly every: number
+}
+
+export interface PathMtuState {
+  /** Of the paths that are up: the largest packet to send. */
+  readonly mtu: SortedMap<Path, number>
+  readonly searches: SortedMap<Path, Search>
+  readonly armed: SortedSet<Named>
+}
+
+type PathMtuGiven = Given<PathMtuConfig>
+type PathMtuReading = Reading<PathMtuConfig, PathMtuState>
+type PathMtuWork = Work<PathMtuConfig, PathMtuState>
+
+type Reply = Rec & { readonly kind: 'reply'; readonly path: Path }
+const reply = (path: Path): Reply => reply$({ kind: 'reply', path })
+
+type Again = Rec & { readonly kind: 'again'; readonly path: Path }
+const again = (path: Path): Again => again$({ kind: 'again', path })
+
+/** The state before `start`. */
+function freshOfPathMtu(): PathMtuState {
+  return {
+    mtu: emptyMap<Path, number>(),
+    searches: emptyMap<Path, Search>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfPathMtu(state: PathMtuState): Open<PathMtuState> {
+  return {
+    mtu: state.mtu,
+    searches: state.searches,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
+  return match<string, Reaction<PathMtuWork>>(name)
+    .with('start', () => () => {})
+    .with('LinkUp', () => (x, { body }) => onLinkUp(x, body as LinkUp))
+    .with('again', () => (x, { body }) => onAgain(x, body as Again))
+    .with('LinkDown', () => (x, { body }) => onLinkDown(x, body as LinkDown))
+    .with('GotProbe', () => (x, { body }) => onGotProbe(x, body as GotProbe))
+    .with('GotProbeReply', () => (x, { body }) => onGotProbeReply(x, body as GotProbeReply))
+    .with('reply', () => (x, { body }) => onReply(x, body as Reply))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/totem/knet.mu:302 */
+function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
+  const { config, state } = x
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '303:18').leastMtu))
+  begin(x, path)
+}
+
+/** spec/totem/knet.mu:306 */
+function onAgain(x: PathMtuWork, { path }: Again): void {
+  begin(x, path)
+}
+
+/** spec/totem/knet.mu:307 */
+function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
+  const { state } = x
+  state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
+  state.searches = x.wrote(6, dropKeys(state.searches, setOf<Path>([path])))
+  x.cancel(reply(path))
+  x.cancel(again(path))
+}
+
+/** spec/totem/knet.mu:314 */
+function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
+  x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
+}
+
+/** spec/totem/knet.mu:315 */
+function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
+  const { state } = x
+  // no probe of this size is under way
+  if (!x.asked(
+    7,
+    has(state.searches, path) && valueAt(state.searches, path, '316:31').trying === bytes,
+  )) return x.refuse(7)
+  x.cancel(reply(path))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '318:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '319:18'), { good: bytes }))
+}
+
+/** spec/totem/knet.mu:321 */
+function onReply(x: PathMtuWork, { path }: Reply): void {
+  const { state } = x
+  const search = valueAt(state.searches, path, '322:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '323:25'))) {
+    state.mtu = x.wrote(10, put(state.mtu, path, search.good))
+  }
+  narrow(x, path, alter(search, { bad: search.trying }))
+}
+
+/** spec/totem/knet.mu:327 */
+function begin(x: PathMtuWork, path: Path): void {
+  const { config, state } = x
+  const options = valueAt(config.links, path.link, '328:19')
+  probe(
+    x,
+    path,
+    Search$({
+      good: options.leastMtu,
+      bad: int(options.mostMtu + 1, '329:53'),
+      trying: options.mostMtu,
+      before: valueAt(state.mtu, path, '329:107'),
+    }),
+  )
+}
+
+/** spec/totem/knet.mu:331 */
+function narrow(x: PathMtuWork, path: Path, search: Search): void {
+  const { config, state } = x
+  if (x.asked(0, int(search.bad - search.good, '332:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '333:42'), 2, '333:41') }))
+  } else {
+    state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
+    x.arm(again(path), config.every)
+    if (x.asked(2, valueAt(state.mtu, path, '337:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '337:68') }))
+    }
+  }
+}
+
+/** spec/totem/knet.mu:340 */
+function probe(x: PathMtuWork, path: Path, search: Search): void {
+  const { config, state } = x
+  state.searches = x.wrote(3, put(state.searches, path, search))
+  x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '343:25').timeout, '343:5'))
+}
+
+const settingsOfPathMtu: Settings<PathMtuConfig> = {
+  fields: [
+    { name: 'links', shape: { kind: 'map', key: { kind: 'int' }, of: LinkOptionsShape }, optional: false },
+    { name: 'every', shape: { kind: 'duration' }, optional: true },
+  ],
+  defaults: {
+    every: () => 30000,
+  },
+  requires: [],
+}
+
+const sitesOfPathMtu: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 332, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 335, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 337, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 341, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 303, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 308, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 309, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 316, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 318, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 323, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 323, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+]
+
+const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
+  state: [
+    { name: 'mtu', shape: { kind: 'map', key: PathShape, of: { kind: 'int' } }, durable: false },
+    { name: 'searches', shape: { kind: 'map', key: PathShape, of: SearchShape }, durable: false },
+  ],
+  fresh: freshOfPathMtu,
+  react: reactOfPathMtu,
+  draft: (before, write) => produce<PathMtuState, Open<PathMtuState>>(before, write),
+}
+
+/**
+ * Tries the largest size first, and then halves. Each path is searched by itself, so a silent one holds up no other.
+ * (spec/totem/knet.mu:289)
+ */
+export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
+  hears: LinkUp | LinkDown | GotProbe | GotProbeReply,
+  emits: MtuChanged | SendProbe | SendProbeReply,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'PathMtu',
+  module: 'totem/knet',
+  hash: '5e63c16f647d263ebe25032fe96ee6fd2c47b2b38505ac65c3118798f2b60e8a',
+  config: settingsOfPathMtu.fields,
+  phases: [],
+  state: rulesOfPathMtu.state,
+  timers: [
+    { kind: 'record', name: 'reply', tag: true, fields: [{ name: 'path', shape: PathShape }] },
+    { kind: 'record', name: 'again', tag: true, fields: [{ name: 'path', shape: PathShape }] },
+  ],
+  receives: [],
+  hears: [LinkUpShape, LinkDownShape, GotProbeShape, GotProbeReplyShape],
+  sends: [],
+  emits: [MtuChangedShape, SendProbeShape, SendProbeReplyShape],
+  sites: sitesOfPathMtu,
+  rules: rulesOfPathMtu,
+  configure: (self, given) => configure(settingsOfPathMtu, self, given),
+  initial: (context, kept) => firstState(rulesOfPathMtu, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfPathMtu, context, state, input, watch),
+  quick: quickStep(rulesOfPathMtu, copyOfPathMtu),
+}
+
+export interface RekeyingConfig {
+  /** For what is still under way with an older generation. */
+  readonly linger: number
+}
+
+export interface RekeyingState {
+  readonly oldest: number
+  readonly newest: number
+  /** By peer, where it is not `oldest`: the generation to seal with. */
+  readonly using: SortedMap<NodeId, number>
+  readonly paths: SortedSet<Path>
+  readonly armed: SortedSet<Named>
+}
+
+type RekeyingGiven = Given<RekeyingConfig>
+type RekeyingReading = Reading<RekeyingConfig, RekeyingState>
+type RekeyingWork = Work<RekeyingConfig, RekeyingState>
+
+const linger: Named = linger$({ kind: 'linger' })
+
+/** The state before `start`. */
+function freshOfRekeying(): RekeyingState {
+  return {
+    oldest: 0,
+    newest: 0,
+    using: emptyMap<NodeId, number>(),
+    paths: emptySet<Path>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRekeying(state: RekeyingState): Open<RekeyingState> {
+  return {
+    oldest: state.oldest,
+    newest: state.newest,
+    using: state.using,
+    paths: state.paths,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRekeying(name: string): Reaction<RekeyingWork> {
+  return match<string, Reaction<RekeyingWork>>(name)
+    .with('start', () => () => {})
+    .with('LinkUp', () => (x, { body }) => onLinkUpOfRekeying(x, body as LinkUp))
+    .with('LinkDown', () => (x, { body }) => onLinkDownOfRekeying(x, body as LinkDown))
+    .with('KeyLoaded', () => x => onKeyLoaded(x))
+    .with('KeyActivated', () => x => onKeyActivated(x))
+    .with('KeyUsed', () => (x, { body }) => onKeyUsed(x, body as KeyUsed))
+    .with('linger', () => x => onLinger(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/totem/knet.mu:376 */
+function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
+  const { state } = x
+  state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
+  review(x)
+}
+
+/** spec/totem/knet.mu:380 */
+function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
+  const { state } = x
+  state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
+  review(x)
+}
+
+/** spec/totem/knet.mu:384 */
+function onKeyLoaded(x: RekeyingWork): void {
+  const { state } = x
+  state.newest = x.wrote(5, int(state.newest + 1, '385:15'))
+  review(x)
+}
+
+/** spec/totem/knet.mu:388 */
+function onKeyActivated(x: RekeyingWork): void {
+  const { state } = x
+  if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // nothing new was read
+  for (const path of state.paths.items) {
+    const key = path.peer
+    state.using = x.wrote(7, put(state.using, key, state.newest))
+  }
+  review(x)
+}
+
+/** spec/totem/knet.mu:393 */
+function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
+  const { state } = x
+  if (!x.asked(8, generation > (get(state.using, peer) ?? state.oldest))) return x.refuse(8) // no peer goes back
+  state.using = x.wrote(9, put(state.using, peer, generation))
+  review(x)
+}
+
+/** spec/totem/knet.mu:403 */
+function onLinger(x: RekeyingWork): void {
+  const { state } = x
+  state.oldest = x.wrote(10, state.newest)
+  state.using = x.wrote(11, emptyMap<NodeId, number>())
+  x.emit(KeysRetired$({ kind: 'KeysRetired' }))
+}
+
+/** spec/totem/knet.mu:399 */
+function review(x: RekeyingWork): void {
+  const { config, state } = x
+  if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
+  if (x.asked(1, !allFollow(x))) {
+    x.cancel(linger)
+  } else if (x.asked(2, !has(state.armed, linger))) {
+    x.arm(linger, config.linger)
+  }
+}
+
+/** spec/totem/knet.mu:374 */
+function allFollow({ state }: RekeyingReading): boolean {
+  return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
+}
+
+const settingsOfRekeying: Settings<RekeyingConfig> = {
+  fields: [
+    { name: 'linger', shape: { kind: 'duration' }, optional: true },
+  ],
+  defaults: {
+    linger: () => 3000,
+  },
+  requires: [],
+}
+
+const sitesOfRekeying: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 400, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 401, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 401, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 377, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 381, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 385, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 389, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
+  /* 7 */ { kind: 'assign', file, line: 390, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 394, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
+  /* 9 */ { kind: 'assign', file, line: 395, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 404, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 405, column: 5, text: 'using := {}', field: 'using' },
+]
+
+const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
+  state: [
+    { name: 'oldest', shape: { kind: 'int' }, durable: false },
+    { name: 'newest', shape: { kind: 'int' }, durable: false },
+    { name: 'using', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'paths', shape: { kind: 'set', of: PathShape }, durable: false },
+  ],
+  fresh: freshOfRekeying,
+  react: reactOfRekeying,
+  draft: (before, write) => produce<RekeyingState, Open<RekeyingState>>(before, write),
+}
+
+/**
+ * Nodes read a new key one by one. A peer is sent what it was last heard to use, and pings with the newest generation as
+ * well; the older ones go once no peer that is reachable needs them. (spec/totem/knet.mu:360)
+ */
+export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
+  hears: LinkUp | LinkDown | KeyLoaded | KeyActivated | KeyUsed,
+  emits: KeysRetired,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Rekeying',
+  module: 'totem/knet',
+  hash: '30e4940ef3c6d1f444d5eca82b584eb1e0c7cfba8cdb5533c801c034875be877',
+  config: settingsOfRekeying.fields,
+  phases: [],
+  state: rulesOfRekeying.state,
+  timers: [{ kind: 'record', name: 'linger', tag: true, fields: [] }],
+  receives: [],
+  hears: [LinkUpShape, LinkDownShape, KeyLoadedShape, KeyActivatedShape, KeyUsedShape],
+  sends: [],
+  emits: [KeysRetiredShape],
+  sites: sitesOfRekeying,
+  rules: rulesOfRekeying,
+  configure: (self, given) => configure(settingsOfRekeying, self, given),
+  initial: (context, kept) => firstState(rulesOfRekeying, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRekeying, context, state, input, watch),
+  quick: quickStep(rulesOfRekeying, copyOfRekeying),
+}

@@ -1,0 +1,2139 @@
+// Written by `npm run gen` from spec/votequorum/votequorum.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  before,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  first,
+  get,
+  given,
+  has,
+  keepPairs,
+  keysOf,
+  mapValues,
+  merge,
+  pairs,
+  put,
+  size,
+  subset,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Activate,
+  ActivateShape,
+  type Hold,
+  HoldShape,
+  type Release,
+  ReleaseShape,
+  type Speak,
+  SpeakShape,
+  type Turn,
+  TurnShape,
+} from '../totem/sync.ts'
+import {
+  type Change,
+  type Deliver,
+  DeliverShape,
+  type Flag,
+  FlagShape,
+  type Leave,
+  LeaveShape,
+  type Multicast,
+  MulticastShape,
+  type Payload,
+  type Regular,
+  RegularShape,
+  type Ring,
+  RingShape,
+} from '../totem/types.ts'
+
+/**
+ * Votequorum as corosync 3.1 decides it (votequorum(5)): which partition may act.
+ *
+ * Where corosync does not do what its manual promises, this does (`Manual`), and `Corosync31` does as corosync 3.1 does.
+ * Meant differently in both: node ids order as the positive numbers they are, a node of a cluster without a quorum
+ * device says nothing about one, and the extra information of a device is not carried.
+ */
+
+const file = 'spec/votequorum/votequorum.mu'
+const { delay, div, int, max, maxOf, min, mod, sum, valueAt } = partialOps(file)
+
+/** auto_tie_breaker and auto_tie_breaker_node. (spec/votequorum/votequorum.mu:11) */
+export type TieBreaker =
+  | Rec & { readonly kind: 'Off' }
+  | Rec & { readonly kind: 'Lowest' }
+  | Rec & { readonly kind: 'Highest' }
+  | Rec & { readonly kind: 'Listed'; readonly _1: List<NodeId> }
+
+/**
+ * quorum.device: a third party with votes of its own, which each node casts while its own connection to it says so. It polls
+ * within `timeout`, and within `syncTimeout` after a new ring. Without votes it has one less than the nodes have, each of
+ * which must have one. (spec/votequorum/votequorum.mu:16)
+ */
+export type Device = Rec & { readonly votes: number | null; readonly timeout: number; readonly syncTimeout: number }
+
+/**
+ * What may change while a node runs; `votes` by node, empty without a nodelist.
+ * (spec/votequorum/votequorum.mu:19)
+ */
+export type Settings_ = Rec & {
+  readonly votes: SortedMap<NodeId, number>
+  readonly expectedVotes: number | null
+  readonly twoNode: boolean
+  readonly device: Device | null
+}
+
+/**
+ * The manual's promises, or what corosync 3.1 makes of them: quorum in eight bits, allow_downscale below its floor,
+ * expected_votes_tracking that never reaches the disk, and an end to wait_for_all that also ends what operators set.
+ * (spec/votequorum/votequorum.mu:23)
+ */
+export type Promises = 'Manual' | 'Corosync31'
+
+/** What a node knows of another, or of itself; only members count. (spec/votequorum/votequorum.mu:26) */
+export type Standing = Rec & {
+  readonly votes: number
+  readonly expected: number
+  readonly flags: SortedSet<Flag>
+  readonly member: boolean
+}
+
+/** spec/votequorum/votequorum.mu:27 */
+export type NodeState = 'Member' | 'Dead' | 'Departing'
+
+/** Quorum with the ring on which it was decided. (spec/votequorum/votequorum.mu:30) */
+export type RingQuorum = Rec & { readonly ring: Ring; readonly members: SortedSet<NodeId>; readonly quorate: boolean }
+
+/** spec/votequorum/votequorum.mu:31 */
+export type VoteCount = Rec & {
+  readonly total: number
+  readonly quorum: number
+  readonly expected: number
+  readonly highestExpected: number
+}
+
+/** spec/votequorum/votequorum.mu:33 */
+export type Request =
+  | 'SetExpected'
+  | 'SetVotes'
+  | 'ReadConfig'
+  | 'Register'
+  | 'Unregister'
+  | 'Rename'
+  | 'Poll'
+  | 'AllowMasterWins'
+
+/** As cs_error_t of libvotequorum names them. (spec/votequorum/votequorum.mu:35) */
+export type Answer =
+  | 'Ok'
+  | 'InvalidParameter'
+  | 'Access'
+  | 'NotExist'
+  | 'NameNotFound'
+  | 'Exists'
+  | 'TryAgain'
+  | 'WrongRing'
+
+/** The verdict: told after each sync, and when it changes between two. (spec/votequorum/votequorum.mu:40) */
+export type QuorumChanged = Rec & {
+  readonly kind: 'QuorumChanged'
+  readonly quorate: boolean
+  readonly members: SortedSet<NodeId>
+  readonly total: number
+  readonly quorum: number
+  readonly expected: number
+}
+
+/**
+ * What clients are shown: at each new ring, at each verdict, and in answer to `GetQuorum`. While a ring is synchronised it is
+ * still the previous ring with its verdict. (spec/votequorum/votequorum.mu:43)
+ */
+export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
+
+/** spec/votequorum/votequorum.mu:44 */
+export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
+
+/**
+ * Also in answer: the votes on that ring, and every node that was ever heard of. `undecided`: the ring that is being
+ * synchronised, which is never quorate. (spec/votequorum/votequorum.mu:47)
+ */
+export type VotesReported = Rec & {
+  readonly kind: 'VotesReported'
+  readonly votes: VoteCount
+  readonly nodes: SortedMap<NodeId, NodeState>
+  readonly undecided: RingQuorum | null
+}
+
+/** What the quorum device is told of a new ring; its polls carry the ring. (spec/votequorum/votequorum.mu:49) */
+export type NodeListChanged = Rec & {
+  readonly kind: 'NodeListChanged'
+  readonly ring: Ring
+  readonly members: SortedSet<NodeId>
+}
+
+/** spec/votequorum/votequorum.mu:50 */
+export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
+
+/** spec/votequorum/votequorum.mu:51 */
+export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
+
+/**
+ * votequorum_getinfo(3): of a node, ourselves without one. `total` counts the device as that node does.
+ * (spec/votequorum/votequorum.mu:53)
+ */
+export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
+
+/** spec/votequorum/votequorum.mu:54 */
+export type Info = Rec & {
+  readonly kind: 'Info'
+  readonly node: NodeId
+  readonly state: NodeState
+  readonly votes: number
+  readonly expected: number
+  readonly highestExpected: number
+  readonly total: number
+  readonly quorum: number
+  readonly quorate: boolean
+  readonly twoNode: boolean
+  readonly waitForAll: boolean
+  readonly lastManStanding: boolean
+  readonly autoTieBreaker: boolean
+  readonly allowDownscale: boolean
+  readonly flags: SortedSet<Flag>
+  readonly deviceName: string | null
+  readonly deviceVotes: number
+}
+
+/** There is no such node. (spec/votequorum/votequorum.mu:73) */
+export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
+
+/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/votequorum.mu:78) */
+export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
+
+/** spec/votequorum/votequorum.mu:79 */
+export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
+
+/** The same for node 0, the quorum device. (spec/votequorum/votequorum.mu:81) */
+export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
+
+/** quorum.cancel_wait_for_all. (spec/votequorum/votequorum.mu:83) */
+export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
+
+/**
+ * The configuration was read again (corosync-cfgtool -R), here as on every node.
+ * (spec/votequorum/votequorum.mu:85)
+ */
+export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
+
+/**
+ * The node is to stop in good order; `Leave` follows when the others have heard.
+ * (spec/votequorum/votequorum.mu:87)
+ */
+export type ShutDown = Rec & { readonly kind: 'ShutDown' }
+
+/** spec/votequorum/votequorum.mu:91 */
+export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
+
+/** spec/votequorum/votequorum.mu:92 */
+export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
+
+/** spec/votequorum/votequorum.mu:93 */
+export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
+
+/** spec/votequorum/votequorum.mu:94 */
+export type PollDevice = Rec & {
+  readonly kind: 'PollDevice'
+  readonly name: string
+  readonly castsVote: boolean
+  readonly ring: Ring
+}
+
+/** spec/votequorum/votequorum.mu:95 */
+export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
+
+/**
+ * When a member of a new ring says what it brings: as it is installed; in its turn, when it may have heard others, as
+ * worlds of views give turns; or in the turn of its service (`Sync`), which also says when all are through.
+ * (spec/votequorum/votequorum.mu:136)
+ */
+export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
+
+export const TieBreakerShape: EnumShape = {
+  kind: 'enum',
+  name: 'TieBreaker',
+  cases: [
+    { name: 'Off', fields: [] },
+    { name: 'Lowest', fields: [] },
+    { name: 'Highest', fields: [] },
+    { name: 'Listed', fields: [{ name: '_1', shape: { kind: 'list', of: { kind: 'node' } } }] },
+  ],
+}
+
+export const DeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'Device',
+  tag: false,
+  fields: [
+    { name: 'votes', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'timeout', shape: { kind: 'duration' } },
+    { name: 'syncTimeout', shape: { kind: 'duration' } },
+  ],
+}
+
+export const SettingsShape: RecordShape = {
+  kind: 'record',
+  name: 'Settings',
+  tag: false,
+  fields: [
+    { name: 'votes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
+    { name: 'expectedVotes', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'twoNode', shape: { kind: 'bool' } },
+    { name: 'device', shape: { kind: 'option', of: DeviceShape } },
+  ],
+}
+
+export const PromisesShape: EnumShape = {
+  kind: 'enum',
+  name: 'Promises',
+  cases: [{ name: 'Manual', fields: [] }, { name: 'Corosync31', fields: [] }],
+}
+
+export const StandingShape: RecordShape = {
+  kind: 'record',
+  name: 'Standing',
+  tag: false,
+  fields: [
+    { name: 'votes', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'flags', shape: { kind: 'set', of: FlagShape } },
+    { name: 'member', shape: { kind: 'bool' } },
+  ],
+}
+
+export const NodeStateShape: EnumShape = {
+  kind: 'enum',
+  name: 'NodeState',
+  cases: [{ name: 'Member', fields: [] }, { name: 'Dead', fields: [] }, { name: 'Departing', fields: [] }],
+}
+
+export const RingQuorumShape: RecordShape = {
+  kind: 'record',
+  name: 'RingQuorum',
+  tag: false,
+  fields: [
+    { name: 'ring', shape: RingShape },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+  ],
+}
+
+export const VoteCountShape: RecordShape = {
+  kind: 'record',
+  name: 'VoteCount',
+  tag: false,
+  fields: [
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'highestExpected', shape: { kind: 'int' } },
+  ],
+}
+
+export const RequestShape: EnumShape = {
+  kind: 'enum',
+  name: 'Request',
+  cases: [
+    { name: 'SetExpected', fields: [] },
+    { name: 'SetVotes', fields: [] },
+    { name: 'ReadConfig', fields: [] },
+    { name: 'Register', fields: [] },
+    { name: 'Unregister', fields: [] },
+    { name: 'Rename', fields: [] },
+    { name: 'Poll', fields: [] },
+    { name: 'AllowMasterWins', fields: [] },
+  ],
+}
+
+export const AnswerShape: EnumShape = {
+  kind: 'enum',
+  name: 'Answer',
+  cases: [
+    { name: 'Ok', fields: [] },
+    { name: 'InvalidParameter', fields: [] },
+    { name: 'Access', fields: [] },
+    { name: 'NotExist', fields: [] },
+    { name: 'NameNotFound', fields: [] },
+    { name: 'Exists', fields: [] },
+    { name: 'TryAgain', fields: [] },
+    { name: 'WrongRing', fields: [] },
+  ],
+}
+
+export const QuorumChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumChanged',
+  tag: true,
+  fields: [
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+  ],
+}
+
+export const QuorumReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumReported',
+  tag: true,
+  fields: [{ name: 'verdict', shape: RingQuorumShape }],
+}
+
+export const GetQuorumShape: RecordShape = { kind: 'record', name: 'GetQuorum', tag: true, fields: [] }
+
+export const VotesReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'VotesReported',
+  tag: true,
+  fields: [
+    { name: 'votes', shape: VoteCountShape },
+    { name: 'nodes', shape: { kind: 'map', key: { kind: 'node' }, of: NodeStateShape } },
+    { name: 'undecided', shape: { kind: 'option', of: RingQuorumShape } },
+  ],
+}
+
+export const NodeListChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'NodeListChanged',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const ExpectedVotesChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'ExpectedVotesChanged',
+  tag: true,
+  fields: [{ name: 'expected', shape: { kind: 'int' } }],
+}
+
+export const AnsweredShape: RecordShape = {
+  kind: 'record',
+  name: 'Answered',
+  tag: true,
+  fields: [{ name: 'request', shape: RequestShape }, { name: 'answer', shape: AnswerShape }],
+}
+
+export const GetInfoShape: RecordShape = {
+  kind: 'record',
+  name: 'GetInfo',
+  tag: true,
+  fields: [{ name: 'about', shape: { kind: 'option', of: { kind: 'node' } } }],
+}
+
+export const InfoShape: RecordShape = {
+  kind: 'record',
+  name: 'Info',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'state', shape: NodeStateShape },
+    { name: 'votes', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'highestExpected', shape: { kind: 'int' } },
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'twoNode', shape: { kind: 'bool' } },
+    { name: 'waitForAll', shape: { kind: 'bool' } },
+    { name: 'lastManStanding', shape: { kind: 'bool' } },
+    { name: 'autoTieBreaker', shape: { kind: 'bool' } },
+    { name: 'allowDownscale', shape: { kind: 'bool' } },
+    { name: 'flags', shape: { kind: 'set', of: FlagShape } },
+    { name: 'deviceName', shape: { kind: 'option', of: { kind: 'text' } } },
+    { name: 'deviceVotes', shape: { kind: 'int' } },
+  ],
+}
+
+export const NoInfoShape: RecordShape = {
+  kind: 'record',
+  name: 'NoInfo',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const SetExpectedVotesShape: RecordShape = {
+  kind: 'record',
+  name: 'SetExpectedVotes',
+  tag: true,
+  fields: [{ name: 'expected', shape: { kind: 'int' } }],
+}
+
+export const SetNodeVotesShape: RecordShape = {
+  kind: 'record',
+  name: 'SetNodeVotes',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'votes', shape: { kind: 'int' } }],
+}
+
+export const SetDeviceVotesShape: RecordShape = {
+  kind: 'record',
+  name: 'SetDeviceVotes',
+  tag: true,
+  fields: [{ name: 'votes', shape: { kind: 'int' } }],
+}
+
+export const CancelWaitForAllShape: RecordShape = { kind: 'record', name: 'CancelWaitForAll', tag: true, fields: [] }
+
+export const ReloadShape: RecordShape = {
+  kind: 'record',
+  name: 'Reload',
+  tag: true,
+  fields: [{ name: 'settings', shape: SettingsShape }, { name: 'succeeded', shape: { kind: 'bool' } }],
+}
+
+export const ShutDownShape: RecordShape = { kind: 'record', name: 'ShutDown', tag: true, fields: [] }
+
+export const RegisterDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'RegisterDevice',
+  tag: true,
+  fields: [{ name: 'name', shape: { kind: 'text' } }],
+}
+
+export const UnregisterDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'UnregisterDevice',
+  tag: true,
+  fields: [{ name: 'name', shape: { kind: 'text' } }],
+}
+
+export const RenameDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'RenameDevice',
+  tag: true,
+  fields: [{ name: 'old', shape: { kind: 'text' } }, { name: 'new', shape: { kind: 'text' } }],
+}
+
+export const PollDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'PollDevice',
+  tag: true,
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'castsVote', shape: { kind: 'bool' } },
+    { name: 'ring', shape: RingShape },
+  ],
+}
+
+export const SetMasterWinsShape: RecordShape = {
+  kind: 'record',
+  name: 'SetMasterWins',
+  tag: true,
+  fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'allowed', shape: { kind: 'bool' } }],
+}
+
+export const SpeakingShape: EnumShape = {
+  kind: 'enum',
+  name: 'Speaking',
+  cases: [{ name: 'AtOnce', fields: [] }, { name: 'InTurn', fields: [] }, { name: 'Synchronised', fields: [] }],
+}
+
+const shrink$ = maker<Named>('kind')
+const poll$ = maker<Named>('kind')
+const Ring$ = maker<Ring>('rep', 'seq')
+const RingQuorum$ = maker<RingQuorum>('ring', 'members', 'quorate')
+const Answered$ = maker<Answered>('kind', 'request', 'answer')
+const ExpectedVotes$ = maker<Change>('kind', 'votes')
+const Reconfigure$ = maker<Payload>('kind', 'about', 'change')
+const Multicast$ = maker<Multicast>('kind', 'payload')
+const NodeVotes$ = maker<Change>('kind', 'votes')
+const WaitForAllCancelled$ = maker<Change>('kind')
+const Leave$ = maker<Leave>('kind')
+const DeviceRegistration$ = maker<Payload>('kind', 'name', 'registers')
+const DeviceRename$ = maker<Payload>('kind', 'old', 'new')
+const VotesReported$ = maker<VotesReported>('kind', 'votes', 'nodes', 'undecided')
+const NoInfo$ = maker<NoInfo>('kind', 'node')
+const ExpectedVotesChanged$ = maker<ExpectedVotesChanged>('kind', 'expected')
+const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
+const QuorumReported$ = maker<QuorumReported>('kind', 'verdict')
+const NodeListChanged$ = maker<NodeListChanged>('kind', 'ring', 'members')
+const NodeInfo$ = maker<Payload>('kind', 'about', 'votes', 'expected', 'flags')
+const Standing$ = maker<Standing>('votes', 'expected', 'flags', 'member')
+const Hold$ = maker<Hold>('kind', 'service')
+const Release$ = maker<Release>('kind', 'service')
+const Info$ = maker<Info>(
+  'kind',
+  'node',
+  'state',
+  'votes',
+  'expected',
+  'highestExpected',
+  'total',
+  'quorum',
+  'quorate',
+  'twoNode',
+  'waitForAll',
+  'lastManStanding',
+  'autoTieBreaker',
+  'allowDownscale',
+  'flags',
+  'deviceName',
+  'deviceVotes',
+)
+const Settings$ = maker<Settings_>('votes', 'expectedVotes', 'twoNode', 'device')
+const Off$ = maker<TieBreaker>('kind')
+const VoteCount$ = maker<VoteCount>('total', 'quorum', 'expected', 'highestExpected')
+
+const Flag$DeviceAlive$DeviceCastsVote = setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])
+const Flag$First$WaitingForAll = setOf<Flag>(['First', 'WaitingForAll'])
+const Flag$First = setOf<Flag>(['First'])
+
+export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
+  ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
+)
+
+/** spec/votequorum/votequorum.mu:99 */
+export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
+  return sum(votes.values, '99:48')
+}
+
+/** spec/votequorum/votequorum.mu:100 */
+export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
+  return nodelistVotes(votes) === size(votes)
+}
+
+/** spec/votequorum/votequorum.mu:102 */
+export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
+  return keepPairs(known, (n, s) => s.member)
+}
+
+/** spec/votequorum/votequorum.mu:103 */
+export function votesOf(known: SortedMap<NodeId, Standing>): number {
+  return sum(membersOf(known).values.map(s => s.votes), '103:47')
+}
+
+/** The device's votes; none are known when they cannot be derived. (spec/votequorum/votequorum.mu:106) */
+export function votesOfDevice(s: Settings_): number | null {
+  const d = s.device
+  if (d === null) return 0
+  const v = d.votes
+  if (v !== null) return v
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '110:81')) : null
+}
+
+/**
+ * quorum.expected_votes, else what the nodelist has, together with a device whose votes follow from it.
+ * (spec/votequorum/votequorum.mu:115)
+ */
+export function expectedOf(s: Settings_): number {
+  return s.expectedVotes ??
+    int(
+      nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
+      '117:8',
+    )
+}
+
+/** The device has votes, and at least two are left for the nodes. (spec/votequorum/votequorum.mu:124) */
+export function deviceFits(s: Settings_): boolean {
+  const v = votesOfDevice(s)
+  if (v === null) return false
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '130:20') >= 2)
+}
+
+export interface VotequorumConfig {
+  /** quorum_votes of each node of the nodelist. */
+  readonly votes: SortedMap<NodeId, number>
+  /** quorum.votes: of a node that is not in the nodelist. */
+  readonly ownVotes: number
+  /** quorum.expected_votes; without it the sum of the nodelist's votes. */
+  readonly expectedVotes: number | null
+  readonly twoNode: boolean
+  /** quorum.wait_for_all; without it as two_node. */
+  readonly waitForAll: boolean | null
+  readonly tieBreaker: TieBreaker
+  readonly lastManStanding: boolean
+  readonly window: number
+  readonly allowDownscale: boolean
+  readonly expectedVotesTracking: boolean
+  readonly device: Device | null
+  readonly promises: Promises
+  readonly speaking: Speaking
+  /** In models: a registered device polls in time, always. */
+  readonly steadyDevice: boolean
+}
+
+export interface VotequorumState {
+  /** expected_votes_tracking: the most votes that were ever expected. */
+  readonly barrier: number
+  readonly settings: Settings_
+  readonly ring: Ring
+  readonly known: SortedMap<NodeId, Standing>
+  /** Of nodes that went, what they said last: for whoever asks. */
+  readonly departed: SortedMap<NodeId, Standing>
+  /** The members of the ring, and those of the one before. */
+  readonly current: SortedSet<NodeId>
+  readonly previous: SortedSet<NodeId>
+  readonly quorum: number
+  readonly quorate: boolean
+  readonly waiting: boolean
+  /** With a tie-breaker, the lowest and the highest member when the votes last sufficed; they never did at first. */
+  readonly lowest: NodeId | null
+  readonly highest: NodeId | null
+  /** last_man_standing stands only while every node has one vote. */
+  readonly standing: boolean
+  /** The votes to expect as they were last configured; allow_downscale goes no lower. */
+  readonly floor: number
+  /** Between the installation of a ring and its activation. */
+  readonly syncing: boolean
+  readonly heard: SortedSet<NodeId>
+  /**
+   * Meanwhile, how the last active ring ended. `concluded` is only copied and emitted, never passed through a function: that
+   * keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
+   */
+  readonly concluded: RingQuorum
+  readonly concludedVotes: VoteCount | null
+  /** Of the quorum device. A reload may forbid it to operate. */
+  readonly deviceVotes: number
+  readonly deviceName: string | null
+  readonly registering: string | null
+  readonly masterWins: boolean
+  readonly operable: boolean
+  /** The ring of its last poll; and whether this ring waits for one. */
+  readonly polledOn: Ring | null
+  readonly awaited: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type VotequorumGiven = Given<VotequorumConfig>
+type VotequorumReading = Reading<VotequorumConfig, VotequorumState>
+type VotequorumWork = Work<VotequorumConfig, VotequorumState>
+
+const shrink: Named = shrink$({ kind: 'shrink' })
+
+const poll: Named = poll$({ kind: 'poll' })
+
+/** The state before `start`. */
+function fresh(x: VotequorumGiven): VotequorumState {
+  const { config, self } = x
+  return {
+    barrier: 0,
+    settings: givenOfVotequorum(x),
+    ring: Ring$({ rep: self, seq: 0 }),
+    known: mapOf<NodeId, Standing>([[self, newcomer(x)]]),
+    departed: emptyMap<NodeId, Standing>(),
+    current: emptySet<NodeId>(),
+    previous: emptySet<NodeId>(),
+    quorum: 0,
+    quorate: false,
+    waiting: waitsWith(x, config.twoNode),
+    lowest: null,
+    highest: null,
+    standing: config.lastManStanding,
+    floor: expectedOf(givenOfVotequorum(x)),
+    syncing: false,
+    heard: emptySet<NodeId>(),
+    concluded: RingQuorum$({ ring: Ring$({ rep: self, seq: 0 }), members: emptySet<NodeId>(), quorate: false }),
+    concludedVotes: null,
+    deviceVotes: votesOfDevice(givenOfVotequorum(x)) ?? 0,
+    deviceName: null,
+    registering: null,
+    masterWins: false,
+    operable: true,
+    polledOn: null,
+    awaited: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: VotequorumState): Open<VotequorumState> {
+  return {
+    barrier: state.barrier,
+    settings: state.settings,
+    ring: state.ring,
+    known: state.known,
+    departed: state.departed,
+    current: state.current,
+    previous: state.previous,
+    quorum: state.quorum,
+    quorate: state.quorate,
+    waiting: state.waiting,
+    lowest: state.lowest,
+    highest: state.highest,
+    standing: state.standing,
+    floor: state.floor,
+    syncing: state.syncing,
+    heard: state.heard,
+    concluded: state.concluded,
+    concludedVotes: state.concludedVotes,
+    deviceVotes: state.deviceVotes,
+    deviceName: state.deviceName,
+    registering: state.registering,
+    masterWins: state.masterWins,
+    operable: state.operable,
+    polledOn: state.polledOn,
+    awaited: state.awaited,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<VotequorumWork> {
+  return match<string, Reaction<VotequorumWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Speak', () => x => onSpeak(x))
+    .with('Turn', () => (x, { body }) => onTurn(x, body as Turn))
+    .with('Activate', () => (x, { body }) => onActivate(x, body as Activate))
+    .with('Deliver', () => onlyFor(
+      'payload',
+      ['NodeInfo', 'Reconfigure', 'DeviceRegistration', 'DeviceRename'],
+      'of another service',
+      (x, { body }) => onDeliver(x, body as Deliver),
+    ))
+    .with('SetExpectedVotes', () => (x, { body }) => onSetExpectedVotes(x, body as SetExpectedVotes))
+    .with('SetNodeVotes', () => (x, { body }) => onSetNodeVotes(x, body as SetNodeVotes))
+    .with('SetDeviceVotes', () => (x, { body }) => onSetDeviceVotes(x, body as SetDeviceVotes))
+    .with('CancelWaitForAll', () => x => onCancelWaitForAll(x))
+    .with('Reload', () => (x, { body }) => onReload(x, body as Reload))
+    .with('ShutDown', () => x => onShutDown(x))
+    .with('shrink', () => x => onShrink(x))
+    .with('RegisterDevice', () => (x, { body }) => onRegisterDevice(x, body as RegisterDevice))
+    .with('UnregisterDevice', () => (x, { body }) => onUnregisterDevice(x, body as UnregisterDevice))
+    .with('RenameDevice', () => (x, { body }) => onRenameDevice(x, body as RenameDevice))
+    .with('PollDevice', () => (x, { body }) => onPollDevice(x, body as PollDevice))
+    .with('SetMasterWins', () => (x, { body }) => onSetMasterWins(x, body as SetMasterWins))
+    .with('poll', () => x => onPoll(x))
+    .with('GetQuorum', () => x => onGetQuorum(x))
+    .with('GetInfo', () => (x, { body }) => onGetInfo(x, body as GetInfo))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/votequorum/votequorum.mu:381 */
+function onStart(x: VotequorumWork): void {
+  const { config, self, state } = x
+  if (x.asked(66, config.promises === 'Corosync31')) {
+    state.barrier = x.wrote(67, 0)
+  }
+  state.known = x.wrote(
+    68,
+    put(state.known, self, alter(valueAt(state.known, self, '384:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
+  )
+  state.floor = x.wrote(69, mine(x).expected)
+  recount(x, false, false)
+}
+
+/**
+ * A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
+ * (spec/votequorum/votequorum.mu:390)
+ */
+function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
+  const { config, state } = x
+  if (x.asked(70, !state.syncing)) {
+    conclude(x)
+  }
+  state.syncing = x.wrote(71, true)
+  state.heard = x.wrote(72, emptySet<NodeId>())
+  const gone = without(state.current, view)
+  state.departed = x.wrote(
+    73,
+    merge(
+      state.departed,
+      mapOf<NodeId, Standing>(
+        pairs(state.known).filter(([n, s]) => has(gone, n) && !has(s.flags, 'Leaving')).map(
+          ([n, s]) => [n, alter(s, { member: false })] as const
+        ),
+      ),
+    ),
+  )
+  state.known = x.wrote(
+    74,
+    mapOf<NodeId, Standing>(
+      pairs(state.known).filter(([n2, s2]) => !has(gone, n2) || has(s2.flags, 'Leaving')).map(
+        ([n2, s2]) => [n2, has(gone, n2) ? alter(s2, { member: false }) : s2] as const
+      ),
+    ),
+  )
+  if (x.asked(75, size(view) > 1)) {
+    setFlag(x, 'First', false)
+  }
+  const someWent = size(view) >= state.quorum && size(gone) !== 0
+  const breaksTies = config.tieBreaker.kind !== 'Off' && tieBreaker(x).kind !== 'Off'
+  const tieHere = breaksTies && size(view) <= state.quorum && isHere(x, state.lowest)
+  if (x.asked(76, state.standing && (someWent || tieHere))) {
+    x.arm(shrink, config.window)
+  }
+  state.previous = x.wrote(77, state.current)
+  state.current = x.wrote(78, view)
+  state.ring = x.wrote(79, installed)
+  state.awaited = x.wrote(80, false)
+  report(x)
+  if (x.asked(81, registered(x) && has(mine(x).flags, 'DeviceAlive'))) {
+    awaitDevice(x)
+  }
+  if (x.asked(82, config.speaking === 'AtOnce')) {
+    introduce(x)
+  }
+}
+
+/** spec/votequorum/votequorum.mu:415 */
+function onSpeak(x: VotequorumWork): void {
+  const { config } = x
+  if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // its turn comes otherwise
+  introduce(x)
+}
+
+/** spec/votequorum/votequorum.mu:419 */
+function onTurn(x: VotequorumWork, { service }: Turn): void {
+  if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
+  introduce(x)
+}
+
+/** spec/votequorum/votequorum.mu:423 */
+function onActivate(x: VotequorumWork, { service }: Activate): void {
+  if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
+  activate(x)
+}
+
+/** spec/votequorum/votequorum.mu:465 */
+function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
+  const { state } = x
+  if (payload.kind === 'NodeInfo') {
+    const { about, votes, expected, flags } = payload
+    if (about === null) {
+      hearDevice(x, peer, votes)
+    } else {
+      if (!x.asked(86, about === peer)) return x.refuse(86) // of somebody else
+      hear(x, peer, votes, expected, flags)
+      if (x.asked(87, !synchronised(x))) {
+        state.heard = x.wrote(88, union(state.heard, setOf<NodeId>([peer])))
+      }
+      activateWhenHeard(x)
+    }
+  } else if (payload.kind === 'Reconfigure') {
+    const { about: about2, change } = payload
+    reconfigure(x, about2, change)
+  } else if (payload.kind === 'DeviceRegistration') {
+    const { name: name2, registers } = payload
+    if (x.asked(89, registers)) {
+      hearRegistration(x, peer, name2)
+    } else {
+      forgetName(x)
+    }
+  } else if (payload.kind === 'DeviceRename') {
+    const { old, new: new2 } = payload
+    if (x.asked(90, state.deviceName === old && new2 !== '')) {
+      state.deviceName = x.wrote(91, new2)
+    }
+  } else {
+    x.ignore('of another service')
+  }
+}
+
+/**
+ * Not below what is here, and not so high that a quorate cluster would lose quorum.
+ * (spec/votequorum/votequorum.mu:548)
+ */
+function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
+  const { self, state } = x
+  const fits = expected > 0 && expected >= total(x) && (!state.quorate || majority(x, expected, true) <= total(x))
+  x.emit(Answered$({ kind: 'Answered', request: 'SetExpected', answer: fits ? 'Ok' : 'InvalidParameter' }))
+  if (!x.asked(92, fits)) return x.refuse(92) // too few, or too many for a quorate cluster
+  expect(x, expected)
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: Reconfigure$({
+      kind: 'Reconfigure',
+      about: self,
+      change: ExpectedVotes$({ kind: 'ExpectedVotes', votes: expected }),
+    }),
+  }))
+}
+
+/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum/votequorum.mu:557) */
+function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
+  const { state } = x
+  if (x.asked(93, !heardOf(x, node))) {
+    x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: 'NameNotFound' }))
+  }
+  if (!x.asked(94, heardOf(x, node))) return x.refuse(94) // no such node was ever a member
+  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '560:39')).votes
+  setVotes(x, node, votes)
+  const fits = keepsQuorumInReach(x, votes)
+  x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
+  if (x.asked(95, !fits)) {
+    setVotes(x, node, before2)
+  }
+  if (!x.asked(96, fits)) return x.refuse(96) // so many, or so few, that quorum would be out of reach
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: Reconfigure$({ kind: 'Reconfigure', about: node, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
+  }))
+}
+
+/** spec/votequorum/votequorum.mu:569 */
+function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
+  const { state } = x
+  const before2 = state.deviceVotes
+  state.deviceVotes = x.wrote(97, votes)
+  const fits = keepsQuorumInReach(x, votes)
+  x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
+  if (x.asked(98, !fits)) {
+    state.deviceVotes = x.wrote(99, before2)
+  }
+  if (!x.asked(100, fits)) return x.refuse(100) // so many, or so few, that quorum would be out of reach
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: Reconfigure$({ kind: 'Reconfigure', about: null, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
+  }))
+}
+
+/** spec/votequorum/votequorum.mu:588 */
+function onCancelWaitForAll(x: VotequorumWork): void {
+  const { config, self } = x
+  if (x.asked(101, config.promises === 'Corosync31')) {
+    configureAnew(x)
+  }
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: Reconfigure$({
+      kind: 'Reconfigure',
+      about: self,
+      change: WaitForAllCancelled$({ kind: 'WaitForAllCancelled' }),
+    }),
+  }))
+}
+
+/**
+ * votequorum(5): votes, quorum_votes, expected_votes and two_node change at run time, and the device.
+ * (spec/votequorum/votequorum.mu:595)
+ */
+function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
+  const { config, state } = x
+  const usable = succeeded &&
+    (new2.expectedVotes !== null || size(new2.votes) !== 0) &&
+    (!state.standing || canBreakTies(x, new2.votes, new2.twoNode))
+  x.emit(Answered$({ kind: 'Answered', request: 'ReadConfig', answer: usable ? 'Ok' : 'InvalidParameter' }))
+  if (x.asked(102, succeeded && !usable)) {
+    say(x)
+    sayDevice(x)
+  }
+  if (!x.asked(103, usable)) return x.refuse(103) // what was configured before goes on
+  const pairs2 = new2.twoNode && !(new2.device !== null && registered(x))
+  state.settings = x.wrote(104, alter(new2, { twoNode: pairs2 }))
+  state.operable = x.wrote(
+    105,
+    new2.device === null ||
+      !(pairs2 || state.standing || config.allowDownscale) && tieBreaker(x).kind === 'Off' && deviceFits(new2),
+  )
+  configureAnew(x)
+}
+
+/**
+ * Only with allow_downscale a node that leaves is told from one that is lost.
+ * (spec/votequorum/votequorum.mu:634)
+ */
+function onShutDown(x: VotequorumWork): void {
+  const { config } = x
+  if (x.asked(106, config.allowDownscale)) {
+    setFlag(x, 'Leaving', true)
+    say(x)
+  } else {
+    x.emit(Leave$({ kind: 'Leave' }))
+  }
+}
+
+/**
+ * last_man_standing_window is over: those who are here are all that is expected.
+ * (spec/votequorum/votequorum.mu:644)
+ */
+function onShrink(x: VotequorumWork): void {
+  const { state } = x
+  if (!x.asked(107, state.quorate)) return x.refuse(107) // only a quorate partition lowers its expectations
+  recount(x, true, true)
+}
+
+/** All nodes have one device, by name: the first that is registered. (spec/votequorum/votequorum.mu:676) */
+function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
+  const { state } = x
+  const answer: Answer = (!state.operable
+    ? 'Access'
+    : name2 === ''
+        ? 'InvalidParameter'
+        : registered(x)
+            ? state.deviceName === name2 ? 'Ok' : 'Exists'
+            : state.registering !== null ? 'TryAgain' : 'Ok') as Answer
+  if (x.asked(108, answer === 'Ok' && !registered(x))) {
+    state.registering = x.wrote(109, name2)
+    x.emit(Multicast$({
+      kind: 'Multicast',
+      payload: DeviceRegistration$({ kind: 'DeviceRegistration', name: name2, registers: true }),
+    }))
+  } else {
+    x.emit(Answered$({ kind: 'Answered', request: 'Register', answer }))
+  }
+}
+
+/** spec/votequorum/votequorum.mu:707 */
+function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
+  const { self, state } = x
+  const answer: Answer = (!registered(x)
+    ? 'NotExist'
+    : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok') as Answer
+  x.emit(Answered$({ kind: 'Answered', request: 'Unregister', answer }))
+  if (!x.asked(110, answer === 'Ok')) return x.refuse(110) // there is no such device
+  x.cancel(poll)
+  state.known = x.wrote(
+    111,
+    put(state.known, self, alter(valueAt(state.known, self, '712:5'), { flags: without(mine(x).flags, deviceFlags) })),
+  )
+  say(x)
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: DeviceRegistration$({ kind: 'DeviceRegistration', name: name2, registers: false }),
+  }))
+  noLongerAwait(x)
+}
+
+/** spec/votequorum/votequorum.mu:721 */
+function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
+  const { state } = x
+  const answer: Answer = (!registered(x)
+    ? 'NotExist'
+    : state.deviceName !== old || new2 === '' ? 'InvalidParameter' : 'Ok') as Answer
+  x.emit(Answered$({ kind: 'Answered', request: 'Rename', answer }))
+  if (!x.asked(112, answer === 'Ok')) return x.refuse(112) // there is no such device
+  x.emit(Multicast$({ kind: 'Multicast', payload: DeviceRename$({ kind: 'DeviceRename', old, new: new2 }) }))
+}
+
+/**
+ * A poll counts on the ring that it is about: the device has seen who is here.
+ * (spec/votequorum/votequorum.mu:730)
+ */
+function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
+  const { state } = x
+  const answer: Answer = (state.operable && registered(x) && !same(theirs, state.ring)
+    ? 'WrongRing'
+    : refusal(x, name2)) as Answer
+  x.emit(Answered$({ kind: 'Answered', request: 'Poll', answer }))
+  if (!x.asked(113, answer === 'Ok')) return x.refuse(113) // the poll is refused
+  state.polledOn = x.wrote(114, theirs)
+  const old = mine(x).flags
+  setFlag(x, 'DeviceAlive', true)
+  setFlag(x, 'DeviceCastsVote', castsVote)
+  if (x.asked(115, !same(mine(x).flags, old))) {
+    say(x)
+  }
+  expectPoll(x, given(state.settings.device, it => it === null ? 10000 : it.timeout))
+  noLongerAwait(x)
+}
+
+/** spec/votequorum/votequorum.mu:751 */
+function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
+  const { state } = x
+  const answer = refusal(x, name2)
+  x.emit(Answered$({ kind: 'Answered', request: 'AllowMasterWins', answer }))
+  if (!x.asked(116, answer === 'Ok')) return x.refuse(116) // there is no such device
+  const old = mine(x).flags
+  setFlag(x, 'DeviceMasterWins', allowed)
+  if (x.asked(117, !same(mine(x).flags, old))) {
+    say(x)
+  }
+  state.masterWins = x.wrote(118, allowed)
+}
+
+/** The device has gone silent. (spec/votequorum/votequorum.mu:762) */
+function onPoll(x: VotequorumWork): void {
+  const { self, state } = x
+  if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // it never spoke
+  state.known = x.wrote(
+    120,
+    put(
+      state.known,
+      self,
+      alter(valueAt(state.known, self, '764:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
+    ),
+  )
+  say(x)
+  noLongerAwait(x)
+}
+
+/** spec/votequorum/votequorum.mu:771 */
+function onGetQuorum(x: VotequorumWork): void {
+  const { state } = x
+  report(x)
+  x.emit(VotesReported$({
+    kind: 'VotesReported',
+    votes: state.concludedVotes ?? voteCount(x),
+    nodes: mapValues(merge(state.departed, state.known), (s, n) => stateOf(x, n, s)),
+    undecided: state.syncing ? RingQuorum$({ ring: state.ring, members: state.current, quorate: false }) : null,
+  }))
+}
+
+/** spec/votequorum/votequorum.mu:779 */
+function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
+  const { self, state } = x
+  const node = about ?? self
+  if (x.asked(121, heardOf(x, node))) {
+    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '782:40'))
+  } else {
+    x.emit(NoInfo$({ kind: 'NoInfo', node }))
+  }
+}
+
+/**
+ * Every change of votes, members or expectations ends here. `byCount`: what is here is all that is expected.
+ * (spec/votequorum/votequorum.mu:313)
+ */
+function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
+  const { config, self, state } = x
+  const all = int(votesOf(state.known) + state.deviceVotes, '314:15')
+  if (x.asked(0, all > mine(x).expected)) {
+    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '316:7'), { expected: all })))
+    x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: all }))
+  }
+  if (x.asked(2, tracks(x))) {
+    state.barrier = x.wrote(3, Math.max(state.barrier, mine(x).expected))
+  }
+  const count = size(members(x)) + (state.deviceVotes > 0 ? 1 : 0)
+  const least2: number = config.allowDownscale ? Math.max(state.floor, count) : count
+  state.quorum = x.wrote(4, kept(x, majority(x, byCount && count > 0 ? least2 : highestExpected(x), mayShrink)))
+  if (x.asked(5, byCount && count > 0)) {
+    expect(x, config.promises === 'Corosync31' ? count : least2)
+  }
+  judge(x)
+}
+
+/** spec/votequorum/votequorum.mu:327 */
+function expect(x: VotequorumWork, votes: number): void {
+  const { state } = x
+  state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
+}
+
+/** spec/votequorum/votequorum.mu:331 */
+function judge(x: VotequorumWork): void {
+  const { config, self, state } = x
+  if (x.asked(7, waits(x) && state.waiting)) {
+    if (!x.asked(8, total(x) === mine(x).expected)) return // waiting for all cluster members
+    wait(x, false)
+  }
+  const enough = state.quorum <= total(x)
+  if (x.asked(9, enough && config.tieBreaker.kind !== 'Off')) {
+    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '338:22'))
+    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '339:23'))
+  }
+  const now = enough || tieBroken(x) || masterHere(x)
+  const changed = now !== state.quorate
+  state.quorate = x.wrote(12, now)
+  setFlag(x, 'Quorate', now)
+  if (x.asked(13, waits(x))) {
+    wait(x, !now)
+  }
+  if (x.asked(14, changed && !state.syncing)) {
+    announce(x)
+  }
+}
+
+/** spec/votequorum/votequorum.mu:349 */
+function wait(x: VotequorumWork, still: boolean): void {
+  const { state } = x
+  state.waiting = x.wrote(15, still)
+  setFlag(x, 'WaitingForAll', still)
+}
+
+/** spec/votequorum/votequorum.mu:354 */
+function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
+  const { self, state } = x
+  state.known = x.wrote(
+    16,
+    put(
+      state.known,
+      self,
+      alter(valueAt(state.known, self, '355:5'), {
+        flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
+      }),
+    ),
+  )
+}
+
+/** spec/votequorum/votequorum.mu:358 */
+function announce(x: VotequorumWork): void {
+  const { state } = x
+  x.emit(QuorumChanged$({
+    kind: 'QuorumChanged',
+    quorate: state.quorate,
+    members: state.current,
+    total: total(x),
+    quorum: state.quorum,
+    expected: mine(x).expected,
+  }))
+  report(x)
+}
+
+/** spec/votequorum/votequorum.mu:363 */
+function report(x: VotequorumWork): void {
+  const { state } = x
+  const acts = state.quorate && size(state.current) !== 0
+  if (x.asked(17, state.syncing)) {
+    x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: state.concluded }))
+  } else {
+    x.emit(QuorumReported$({
+      kind: 'QuorumReported',
+      verdict: RingQuorum$({ ring: state.ring, members: state.current, quorate: acts }),
+    }))
+  }
+}
+
+/** spec/votequorum/votequorum.mu:371 */
+function conclude(x: VotequorumWork): void {
+  const { state } = x
+  const acts = state.quorate && size(state.current) !== 0
+  state.concluded = x.wrote(18, RingQuorum$({ ring: state.ring, members: state.current, quorate: acts }))
+  state.concludedVotes = x.wrote(19, voteCount(x))
+}
+
+/** spec/votequorum/votequorum.mu:430 */
+function introduce(x: VotequorumWork): void {
+  const { state } = x
+  say(x)
+  sayDevice(x)
+  const name2 = state.deviceName
+  if (name2 === null) {
+    // no device is known by name
+  } else {
+    x.emit(Multicast$({
+      kind: 'Multicast',
+      payload: DeviceRegistration$({ kind: 'DeviceRegistration', name: name2, registers: true }),
+    }))
+  }
+  x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
+}
+
+/** spec/votequorum/votequorum.mu:440 */
+function say(x: VotequorumWork): void {
+  const { self } = x
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: NodeInfo$({
+      kind: 'NodeInfo',
+      about: self,
+      votes: mine(x).votes,
+      expected: mine(x).expected,
+      flags: mine(x).flags,
+    }),
+  }))
+}
+
+/** spec/votequorum/votequorum.mu:445 */
+function sayDevice(x: VotequorumWork): void {
+  const { state } = x
+  if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
+    x.emit(Multicast$({
+      kind: 'Multicast',
+      payload: NodeInfo$({
+        kind: 'NodeInfo',
+        about: null,
+        votes: state.deviceVotes,
+        expected: 0,
+        flags: emptySet<Flag>(),
+      }),
+    }))
+  }
+}
+
+/** spec/votequorum/votequorum.mu:451 */
+function activate(x: VotequorumWork): void {
+  const { self, state } = x
+  recount(x, false, false)
+  state.syncing = x.wrote(21, false)
+  state.concluded = x.wrote(
+    22,
+    RingQuorum$({ ring: Ring$({ rep: self, seq: 0 }), members: emptySet<NodeId>(), quorate: false }),
+  )
+  state.concludedVotes = x.wrote(23, null)
+  announce(x)
+}
+
+/** Without services a ring is active when all have been heard. (spec/votequorum/votequorum.mu:459) */
+function activateWhenHeard(x: VotequorumWork): void {
+  const { state } = x
+  if (x.asked(24, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
+    activate(x)
+  }
+}
+
+/**
+ * An inquorate node believes a quorate one, also about the votes to expect.
+ * (spec/votequorum/votequorum.mu:488)
+ */
+function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, flags: SortedSet<Flag>): void {
+  const { self, state } = x
+  const old = get(state.known, peer)
+  const leaves = has(flags, 'Leaving')
+  const believes = !state.quorate && has(flags, 'Quorate')
+  if (x.asked(25, believes)) {
+    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '492:19'), { expected })))
+  }
+  const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
+  state.known = x.wrote(27, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
+  state.departed = x.wrote(28, dropKeys(state.departed, setOf<NodeId>([peer])))
+  if (x.asked(29, votes > 1)) {
+    state.standing = x.wrote(30, false)
+    x.cancel(shrink)
+  }
+  if (x.asked(31, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
+    recount(x, believes || leaves, leaves)
+  }
+  const told = valueAt(state.known, peer, '503:16').flags
+  if (x.asked(32, waits(x) && has(told, 'Quorate') && !has(told, 'WaitingForAll'))) {
+    wait(x, false)
+  }
+  if (x.asked(33, peer === self && leaves)) {
+    x.emit(Leave$({ kind: 'Leave' }))
+  }
+}
+
+/**
+ * The device's votes never fall, but for what an inquorate node believes a quorate one.
+ * (spec/votequorum/votequorum.mu:509)
+ */
+function hearDevice(x: VotequorumWork, peer: NodeId, votes: number): void {
+  const { state } = x
+  if (!x.asked(34, has(keysOf(state.known), peer))) return // of a node that has not been heard of
+  const believes = !state.quorate && has(valueAt(state.known, peer, '511:47').flags, 'Quorate')
+  const now: number = believes ? votes : Math.max(state.deviceVotes, votes)
+  if (!x.asked(35, now !== state.deviceVotes)) return // nothing new
+  state.deviceVotes = x.wrote(36, now)
+  recount(x, false, false)
+}
+
+/** Every node applies it where it is delivered, its sender too. (spec/votequorum/votequorum.mu:521) */
+function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
+  const { self, state } = x
+  if (change.kind === 'ExpectedVotes') {
+    const { votes } = change
+    if (x.asked(37, votes > 0)) {
+      expect(x, votes)
+    }
+    x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: mine(x).expected }))
+    state.floor = x.wrote(38, votes)
+    if (x.asked(39, tracks(x))) {
+      state.known = x.wrote(
+        40,
+        put(
+          state.known,
+          self,
+          alter(valueAt(state.known, self, '527:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
+        ),
+      )
+    }
+    recount(x, true, false)
+  } else if (change.kind === 'NodeVotes') {
+    const { votes: votes2 } = change
+    if (about === null) {
+      state.deviceVotes = x.wrote(41, votes2)
+    } else {
+      if (!x.asked(42, heardOf(x, about))) return // of a node that has not been heard of
+      setVotes(x, about, votes2)
+    }
+    recount(x, true, false)
+  } else {
+    wait(x, false)
+    recount(x, false, false)
+  }
+}
+
+/** spec/votequorum/votequorum.mu:584 */
+function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
+  const { state } = x
+  if (x.asked(43, has(keysOf(state.known), node))) {
+    state.known = x.wrote(44, put(state.known, node, alter(valueAt(state.known, node, '585:30'), { votes })))
+  } else {
+    state.departed = x.wrote(45, put(state.departed, node, alter(valueAt(state.departed, node, '585:66'), { votes })))
+  }
+}
+
+/** What operators set since is forgotten, by all. (spec/votequorum/votequorum.mu:616) */
+function configureAnew(x: VotequorumWork): void {
+  const { self, state } = x
+  const old = mine(x)
+  state.known = x.wrote(
+    46,
+    put(
+      state.known,
+      self,
+      alter(old, { votes: ownVotes(x, state.settings.votes), expected: tracked(x, state.settings) }),
+    ),
+  )
+  state.floor = x.wrote(47, mine(x).expected)
+  state.deviceVotes = x.wrote(48, votesOfDevice(state.settings) ?? state.deviceVotes)
+  if (x.asked(49, !waits(x))) {
+    wait(x, false)
+  }
+  say(x)
+  sayDevice(x)
+  if (x.asked(50, mine(x).votes !== old.votes)) {
+    x.emit(Multicast$({
+      kind: 'Multicast',
+      payload: Reconfigure$({
+        kind: 'Reconfigure',
+        about: self,
+        change: NodeVotes$({ kind: 'NodeVotes', votes: mine(x).votes }),
+      }),
+    }))
+  }
+  if (x.asked(51, mine(x).expected !== old.expected)) {
+    x.emit(Multicast$({
+      kind: 'Multicast',
+      payload: Reconfigure$({
+        kind: 'Reconfigure',
+        about: self,
+        change: ExpectedVotes$({ kind: 'ExpectedVotes', votes: mine(x).expected }),
+      }),
+    }))
+  }
+}
+
+/**
+ * The ring is not active before the device has polled on it, or its time is over.
+ * (spec/votequorum/votequorum.mu:652)
+ */
+function awaitDevice(x: VotequorumWork): void {
+  const { state } = x
+  state.awaited = x.wrote(52, true)
+  expectPoll(x, given(state.settings.device, it => it === null ? 30000 : it.syncTimeout))
+  if (x.asked(53, synchronised(x))) {
+    x.emit(Hold$({ kind: 'Hold', service: 5 }))
+  }
+}
+
+/** spec/votequorum/votequorum.mu:662 */
+function noLongerAwait(x: VotequorumWork): void {
+  const { state } = x
+  if (!x.asked(54, state.awaited)) return // nothing waits for the device
+  state.awaited = x.wrote(55, false)
+  if (x.asked(56, synchronised(x))) {
+    x.emit(Release$({ kind: 'Release', service: 5 }))
+  }
+  activateWhenHeard(x)
+}
+
+/** spec/votequorum/votequorum.mu:691 */
+function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
+  const { self, state } = x
+  if (!x.asked(57, name2 !== '')) return // a device without a name
+  if (!x.asked(58, peer !== self || state.registering !== null)) return // said of a new ring
+  state.deviceName = x.wrote(59, state.deviceName ?? name2)
+  if (!x.asked(60, peer === self)) return // of another node's connection
+  state.registering = x.wrote(61, null)
+  if (x.asked(62, state.deviceName === name2)) {
+    setFlag(x, 'DeviceRegistered', true)
+    sayDevice(x)
+    say(x)
+    x.emit(Answered$({ kind: 'Answered', request: 'Register', answer: 'Ok' }))
+  } else {
+    x.emit(Answered$({ kind: 'Answered', request: 'Register', answer: 'Exists' }))
+  }
+}
+
+/** spec/votequorum/votequorum.mu:717 */
+function forgetName(x: VotequorumWork): void {
+  const { state } = x
+  if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
+    state.deviceName = x.wrote(64, null)
+  }
+}
+
+/** spec/votequorum/votequorum.mu:747 */
+function expectPoll(x: VotequorumWork, within2: number): void {
+  const { config } = x
+  if (x.asked(65, !config.steadyDevice)) {
+    x.arm(poll, delay(within2, '748:34'))
+  }
+}
+
+/** spec/votequorum/votequorum.mu:789 */
+function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
+  const { config, state } = x
+  x.emit(Info$({
+    kind: 'Info',
+    node,
+    state: stateOf(x, node, s),
+    votes: s.votes,
+    expected: s.expected,
+    highestExpected: highestExpected(x),
+    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '796:14'),
+    quorum: state.quorum,
+    quorate: state.quorate,
+    twoNode: pair(x),
+    waitForAll: waits(x),
+    lastManStanding: state.standing,
+    autoTieBreaker: tieBreaker(x).kind !== 'Off',
+    allowDownscale: config.allowDownscale,
+    flags: s.flags,
+    deviceName: state.deviceName,
+    deviceVotes: state.deviceVotes,
+  }))
+}
+
+/** spec/votequorum/votequorum.mu:231 */
+function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
+  return Settings$({
+    votes: config.votes,
+    expectedVotes: config.expectedVotes,
+    twoNode: config.twoNode,
+    device: config.device,
+  })
+}
+
+/** spec/votequorum/votequorum.mu:234 */
+function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
+  return config.waitForAll ?? twoNode
+}
+
+/** spec/votequorum/votequorum.mu:235 */
+function waits(x: VotequorumReading): boolean {
+  const { state } = x
+  return waitsWith(x, state.settings.twoNode)
+}
+
+/**
+ * two_node gives way to a tie-breaker; the wait_for_all that it brought stays.
+ * (spec/votequorum/votequorum.mu:237)
+ */
+function pair({ config, state }: VotequorumReading): boolean {
+  return state.settings.twoNode && config.tieBreaker.kind === 'Off'
+}
+
+/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum/votequorum.mu:239) */
+function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
+  const { config } = x
+  return mod(nodelistVotes(votes), 2, '240:8') === 1 && !waitsWith(x, twoNode)
+    ? Off$({ kind: 'Off' })
+    : config.tieBreaker
+}
+
+/** spec/votequorum/votequorum.mu:241 */
+function tieBreaker(x: VotequorumReading): TieBreaker {
+  const { state } = x
+  return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
+}
+
+/** spec/votequorum/votequorum.mu:242 */
+function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
+  const { config } = x
+  return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
+}
+
+/** allow_downscale brings expected_votes_tracking. (spec/votequorum/votequorum.mu:245) */
+function tracks({ config }: VotequorumGiven): boolean {
+  return config.expectedVotesTracking || config.allowDownscale
+}
+
+/** spec/votequorum/votequorum.mu:247 */
+function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
+  return get(votes, self) ?? config.ownVotes
+}
+
+/** spec/votequorum/votequorum.mu:249 */
+function newcomer(x: VotequorumGiven): Standing {
+  const { config } = x
+  return Standing$({
+    votes: ownVotes(x, config.votes),
+    expected: expectedOf(givenOfVotequorum(x)),
+    flags: waitsWith(x, config.twoNode) ? Flag$First$WaitingForAll : Flag$First,
+    member: true,
+  })
+}
+
+/**
+ * votequorum(5), "expected_votes_tracking": what was seen is the least. corosync puts it in the place of quorum.expected_votes,
+ * even where that is more; and where nothing was seen yet, nothing: then only the nodelist counts.
+ * (spec/votequorum/votequorum.mu:259)
+ */
+function tracked(x: VotequorumReading, s: Settings_): number {
+  const { config, state } = x
+  return !tracks(x)
+    ? expectedOf(s)
+    : config.promises === 'Corosync31'
+        ? state.barrier === 0 ? expectedOf(alter(s, { expectedVotes: null })) : state.barrier
+        : Math.max(expectedOf(s), state.barrier)
+}
+
+/** spec/votequorum/votequorum.mu:267 */
+function mine({ self, state }: VotequorumReading): Standing {
+  return valueAt(state.known, self, '267:25')
+}
+
+/** spec/votequorum/votequorum.mu:268 */
+function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
+  return membersOf(state.known)
+}
+
+/**
+ * The members' votes, and those of the device where it casts them through this node.
+ * (spec/votequorum/votequorum.mu:270)
+ */
+function total(x: VotequorumReading): number {
+  const { state } = x
+  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '270:21')
+}
+
+/** What quorumtool shows as the highest expected. (spec/votequorum/votequorum.mu:272) */
+function highestExpected(x: VotequorumReading): number {
+  return maxOf(members(x).values, s => s.expected, [0], '272:31')
+}
+
+/** spec/votequorum/votequorum.mu:273 */
+function registered(x: VotequorumReading): boolean {
+  return has(mine(x).flags, 'DeviceRegistered')
+}
+
+/**
+ * Half the expected votes, rounded up past the middle. It falls only when this recount may lower it.
+ * (spec/votequorum/votequorum.mu:276)
+ */
+function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
+  const { state } = x
+  const needed = Math.max(div(int(most + 2, '277:23'), 2, '277:22'), div(int(total(x) + 2, '277:41'), 2, '277:40'))
+  const here = size(members(x)) + (has(mine(x).flags, 'DeviceCastsVote') ? 1 : 0)
+  if (pair(x) && here <= 2) {
+    return 1
+  }
+  return mayShrink ? needed : Math.max(state.quorum, needed)
+}
+
+/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:284) */
+function kept({ config }: VotequorumGiven, needed: number): number {
+  return config.promises === 'Corosync31' ? mod(needed, 256, '284:69') : needed
+}
+
+/**
+ * Exactly half is here, and the nodes that went cannot have quorum on their own.
+ * (spec/votequorum/votequorum.mu:287)
+ */
+function tieBroken(x: VotequorumReading): boolean {
+  const { config, state } = x
+  return config.tieBreaker.kind !== 'Off' &&
+    total(x) === div(mine(x).expected, 2, '289:22') &&
+    size(state.previous) - size(state.current) < state.quorum &&
+    tieBreakerHere(x)
+}
+
+/** spec/votequorum/votequorum.mu:293 */
+function tieBreakerHere(x: VotequorumReading): boolean {
+  const { state } = x
+  const it = tieBreaker(x)
+  if (it.kind === 'Off') return false
+  if (it.kind === 'Lowest') return isHere(x, state.lowest)
+  if (it.kind === 'Highest') return isHere(x, state.highest)
+  const { _1: order } = it
+  const chosen = first(new List<NodeId>(order.items.filter(n => has(state.current, n))))
+  if (chosen === null) return false
+  return !before(order, chosen).items.some(n2 => has(state.previous, n2))
+}
+
+/** spec/votequorum/votequorum.mu:303 */
+function isHere(x: VotequorumReading, n: NodeId | null): boolean {
+  if (n === null) return false
+  return has(members(x), n)
+}
+
+/** master_wins: a member's vote of the device is enough. (spec/votequorum/votequorum.mu:309) */
+function masterHere(x: VotequorumReading): boolean {
+  const { state } = x
+  return state.masterWins &&
+    members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
+}
+
+/** spec/votequorum/votequorum.mu:376 */
+function voteCount(x: VotequorumReading): VoteCount {
+  const { state } = x
+  return VoteCount$({
+    total: total(x),
+    quorum: state.quorum,
+    expected: mine(x).expected,
+    highestExpected: highestExpected(x),
+  })
+}
+
+/** spec/votequorum/votequorum.mu:428 */
+function synchronised({ config }: VotequorumGiven): boolean {
+  return config.speaking === 'Synchronised'
+}
+
+/** spec/votequorum/votequorum.mu:579 */
+function keepsQuorumInReach(x: VotequorumReading, votes: number): boolean {
+  const needed = majority(x, highestExpected(x), true)
+  return votes >= 0 && needed >= div(total(x), 2, '581:37') && needed <= total(x)
+}
+
+/** spec/votequorum/votequorum.mu:583 */
+function heardOf({ state }: VotequorumReading, node: NodeId): boolean {
+  return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
+}
+
+/** spec/votequorum/votequorum.mu:669 */
+function refusal(x: VotequorumReading, name2: string): Answer {
+  const { state } = x
+  return !state.operable
+    ? 'Access'
+    : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
+}
+
+/** spec/votequorum/votequorum.mu:787 */
+function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
+  return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
+}
+
+const settings: Settings<VotequorumConfig> = {
+  fields: [
+    { name: 'votes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, optional: false },
+    { name: 'ownVotes', shape: { kind: 'int' }, optional: true },
+    { name: 'expectedVotes', shape: { kind: 'option', of: { kind: 'int' } }, optional: true },
+    { name: 'twoNode', shape: { kind: 'bool' }, optional: true },
+    { name: 'waitForAll', shape: { kind: 'option', of: { kind: 'bool' } }, optional: true },
+    { name: 'tieBreaker', shape: TieBreakerShape, optional: true },
+    { name: 'lastManStanding', shape: { kind: 'bool' }, optional: true },
+    { name: 'window', shape: { kind: 'duration' }, optional: true },
+    { name: 'allowDownscale', shape: { kind: 'bool' }, optional: true },
+    { name: 'expectedVotesTracking', shape: { kind: 'bool' }, optional: true },
+    { name: 'device', shape: { kind: 'option', of: DeviceShape }, optional: true },
+    { name: 'promises', shape: PromisesShape, optional: true },
+    { name: 'speaking', shape: SpeakingShape, optional: true },
+    { name: 'steadyDevice', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    ownVotes: () => 1,
+    expectedVotes: () => null,
+    twoNode: () => false,
+    waitForAll: () => null,
+    tieBreaker: () => Off$({ kind: 'Off' }),
+    lastManStanding: () => false,
+    window: () => 10000,
+    allowDownscale: () => false,
+    expectedVotesTracking: () => false,
+    device: () => null,
+    promises: () => 'Manual',
+    speaking: () => 'AtOnce',
+    steadyDevice: () => false,
+  },
+  requires: [
+    {
+      holds: ({ config }) => config.expectedVotes !== null || size(config.votes) !== 0,
+      reason: 'nodelist or quorum.expected_votes must be configured',
+    },
+    {
+      holds: x => {
+        const { config } = x
+        return canBreakTies(x, config.votes, config.twoNode)
+      },
+      reason: 'auto_tie_breaker with last_man_standing and an odd number of votes needs wait_for_all',
+    },
+    {
+      holds: ({ config }) => config.device === null || !config.twoNode,
+      reason: 'two_node and a quorum device exclude each other',
+    },
+    {
+      holds: ({ config }) => config.device === null || !config.lastManStanding,
+      reason: 'last_man_standing and a quorum device exclude each other',
+    },
+    {
+      holds: x => {
+        const { config } = x
+        return config.device === null || tieBreakerWith(x, config.votes, config.twoNode).kind === 'Off'
+      },
+      reason: 'auto_tie_breaker and a quorum device exclude each other',
+    },
+    {
+      holds: ({ config }) => config.device === null || !config.allowDownscale,
+      reason: 'allow_downscale and a quorum device exclude each other',
+    },
+    {
+      holds: x => {
+        const { config } = x
+        return given(votesOfDevice(givenOfVotequorum(x)), it => it === null ? config.expectedVotes === null : true)
+      },
+      reason: 'with expected_votes a quorum device needs device.votes',
+    },
+    {
+      holds: x => {
+        const { config } = x
+        return given(votesOfDevice(givenOfVotequorum(x)), it => it === null ? config.expectedVotes !== null : true)
+      },
+      reason: 'a quorum device needs device.votes when not every node has one vote',
+    },
+    {
+      holds: x => votesOfDevice(givenOfVotequorum(x)) === null || deviceFits(givenOfVotequorum(x)),
+      reason: 'device.votes is too high, or expected_votes too low',
+    },
+  ],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 315, column: 8, text: 'all > mine().expected' },
+  /* 1 */ { kind: 'assign', file, line: 316, column: 7, text: 'known[self].expected := all', field: 'known' },
+  /* 2 */ { kind: 'if', file, line: 319, column: 8, text: 'tracks()' },
+  /* 3 */ { kind: 'assign', file, line: 319, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
+  /* 4 */ { kind: 'assign', file, line: 322, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
+  /* 5 */ { kind: 'if', file, line: 323, column: 8, text: 'byCount and count > 0' },
+  /* 6 */ { kind: 'assign', file, line: 328, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
+  /* 7 */ { kind: 'if', file, line: 332, column: 8, text: 'waits() and waiting' },
+  /* 8 */ { kind: 'when', file, line: 333, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
+  /* 9 */ { kind: 'if', file, line: 337, column: 8, text: 'enough and not config.tieBreaker is Off' },
+  /* 10 */ { kind: 'assign', file, line: 338, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
+  /* 11 */ { kind: 'assign', file, line: 339, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 343, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 13 */ { kind: 'if', file, line: 345, column: 8, text: 'waits()' },
+  /* 14 */ { kind: 'if', file, line: 346, column: 8, text: 'changed and not syncing' },
+  /* 15 */ { kind: 'assign', file, line: 350, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 16 */ { kind: 'assign', file, line: 355, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 17 */ { kind: 'if', file, line: 365, column: 8, text: 'syncing' },
+  /* 18 */ { kind: 'assign', file, line: 373, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: acts)', field: 'concluded' },
+  /* 19 */ { kind: 'assign', file, line: 374, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 20 */ { kind: 'if', file, line: 446, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 21 */ { kind: 'assign', file, line: 453, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 22 */ { kind: 'assign', file, line: 454, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 23 */ { kind: 'assign', file, line: 455, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 24 */ { kind: 'if', file, line: 460, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 25 */ { kind: 'if', file, line: 492, column: 8, text: 'believes' },
+  /* 26 */ { kind: 'assign', file, line: 492, column: 19, text: 'known[self].expected := expected', field: 'known' },
+  /* 27 */ { kind: 'assign', file, line: 494, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 495, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 29 */ { kind: 'if', file, line: 496, column: 8, text: 'votes > 1' },
+  /* 30 */ { kind: 'assign', file, line: 497, column: 7, text: 'standing := false', field: 'standing' },
+  /* 31 */ { kind: 'if', file, line: 500, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 32 */ { kind: 'if', file, line: 504, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
+  /* 33 */ { kind: 'if', file, line: 505, column: 8, text: 'peer == self and leaves' },
+  /* 34 */ { kind: 'when', file, line: 510, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
+  /* 35 */ { kind: 'when', file, line: 513, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 36 */ { kind: 'assign', file, line: 514, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 37 */ { kind: 'if', file, line: 524, column: 12, text: 'votes > 0' },
+  /* 38 */ { kind: 'assign', file, line: 526, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 39 */ { kind: 'if', file, line: 527, column: 12, text: 'tracks()' },
+  /* 40 */ { kind: 'assign', file, line: 527, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 41 */ { kind: 'assign', file, line: 532, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 42 */ { kind: 'when', file, line: 534, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
+  /* 43 */ { kind: 'if', file, line: 585, column: 8, text: 'node in keys(known)' },
+  /* 44 */ { kind: 'assign', file, line: 585, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 45 */ { kind: 'assign', file, line: 585, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 46 */ { kind: 'assign', file, line: 618, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
+  /* 47 */ { kind: 'assign', file, line: 619, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 48 */ { kind: 'assign', file, line: 620, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 49 */ { kind: 'if', file, line: 622, column: 8, text: 'not waits()' },
+  /* 50 */ { kind: 'if', file, line: 625, column: 8, text: 'mine().votes != old.votes' },
+  /* 51 */ { kind: 'if', file, line: 628, column: 8, text: 'mine().expected != old.expected' },
+  /* 52 */ { kind: 'assign', file, line: 653, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 53 */ { kind: 'if', file, line: 660, column: 8, text: 'synchronised()' },
+  /* 54 */ { kind: 'when', file, line: 663, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 55 */ { kind: 'assign', file, line: 664, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 56 */ { kind: 'if', file, line: 665, column: 8, text: 'synchronised()' },
+  /* 57 */ { kind: 'when', file, line: 692, column: 10, text: 'name != ""', reason: 'a device without a name' },
+  /* 58 */ { kind: 'when', file, line: 693, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
+  /* 59 */ { kind: 'assign', file, line: 694, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 60 */ { kind: 'when', file, line: 695, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
+  /* 61 */ { kind: 'assign', file, line: 696, column: 5, text: 'registering := None', field: 'registering' },
+  /* 62 */ { kind: 'if', file, line: 697, column: 8, text: 'deviceName == Some(name)' },
+  /* 63 */ { kind: 'if', file, line: 718, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 64 */ { kind: 'assign', file, line: 718, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 65 */ { kind: 'if', file, line: 748, column: 8, text: 'not config.steadyDevice' },
+  /* 66 */ { kind: 'if', file, line: 383, column: 8, text: 'config.promises is Corosync31' },
+  /* 67 */ { kind: 'assign', file, line: 383, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 68 */ { kind: 'assign', file, line: 384, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
+  /* 69 */ { kind: 'assign', file, line: 385, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 70 */ { kind: 'if', file, line: 391, column: 8, text: 'not syncing' },
+  /* 71 */ { kind: 'assign', file, line: 392, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 72 */ { kind: 'assign', file, line: 393, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 73 */ { kind: 'assign', file, line: 396, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 74 */ { kind: 'assign', file, line: 397, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 75 */ { kind: 'if', file, line: 402, column: 8, text: 'size(view) > 1' },
+  /* 76 */ { kind: 'if', file, line: 406, column: 8, text: 'standing and (someWent or tieHere)' },
+  /* 77 */ { kind: 'assign', file, line: 407, column: 5, text: 'previous := current', field: 'previous' },
+  /* 78 */ { kind: 'assign', file, line: 408, column: 5, text: 'current := view', field: 'current' },
+  /* 79 */ { kind: 'assign', file, line: 409, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 80 */ { kind: 'assign', file, line: 410, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 81 */ { kind: 'if', file, line: 412, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 82 */ { kind: 'if', file, line: 413, column: 8, text: 'config.speaking == AtOnce' },
+  /* 83 */ { kind: 'when', file, line: 416, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
+  /* 84 */ { kind: 'when', file, line: 420, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 85 */ { kind: 'when', file, line: 424, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 86 */ { kind: 'when', file, line: 470, column: 16, text: 'node == peer', reason: 'of somebody else' },
+  /* 87 */ { kind: 'if', file, line: 472, column: 14, text: 'not synchronised()' },
+  /* 88 */ { kind: 'assign', file, line: 472, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 89 */ { kind: 'if', file, line: 477, column: 49, text: 'registers' },
+  /* 90 */ { kind: 'if', file, line: 482, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 91 */ { kind: 'assign', file, line: 482, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 92 */ { kind: 'when', file, line: 551, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 93 */ { kind: 'if', file, line: 558, column: 8, text: 'not heardOf(node)' },
+  /* 94 */ { kind: 'when', file, line: 559, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
+  /* 95 */ { kind: 'if', file, line: 564, column: 8, text: 'not fits' },
+  /* 96 */ { kind: 'when', file, line: 565, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 97 */ { kind: 'assign', file, line: 571, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 98 */ { kind: 'if', file, line: 574, column: 8, text: 'not fits' },
+  /* 99 */ { kind: 'assign', file, line: 574, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 100 */ { kind: 'when', file, line: 575, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 101 */ { kind: 'if', file, line: 590, column: 8, text: 'config.promises is Corosync31' },
+  /* 102 */ { kind: 'if', file, line: 602, column: 8, text: 'succeeded and not usable' },
+  /* 103 */ { kind: 'when', file, line: 606, column: 10, text: 'usable', reason: 'what was configured before goes on' },
+  /* 104 */ { kind: 'assign', file, line: 609, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 105 */ { kind: 'assign', file, line: 610, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 106 */ { kind: 'if', file, line: 635, column: 8, text: 'config.allowDownscale' },
+  /* 107 */ { kind: 'when', file, line: 645, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 108 */ { kind: 'if', file, line: 683, column: 8, text: 'answer is Ok and not registered()' },
+  /* 109 */ { kind: 'assign', file, line: 684, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 110 */ { kind: 'when', file, line: 710, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 111 */ { kind: 'assign', file, line: 712, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 112 */ { kind: 'when', file, line: 725, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 113 */ { kind: 'when', file, line: 733, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 114 */ { kind: 'assign', file, line: 734, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 115 */ { kind: 'if', file, line: 738, column: 8, text: 'mine().flags != old' },
+  /* 116 */ { kind: 'when', file, line: 754, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 117 */ { kind: 'if', file, line: 757, column: 8, text: 'mine().flags != old' },
+  /* 118 */ { kind: 'assign', file, line: 758, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 119 */ { kind: 'when', file, line: 763, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
+  /* 120 */ { kind: 'assign', file, line: 764, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 121 */ { kind: 'if', file, line: 781, column: 8, text: 'heardOf(node)' },
+]
+
+const rules: Rules<VotequorumConfig, VotequorumState> = {
+  state: [
+    { name: 'barrier', shape: { kind: 'int' }, durable: true },
+    { name: 'settings', shape: SettingsShape, durable: false },
+    { name: 'ring', shape: RingShape, durable: false },
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: StandingShape }, durable: false },
+    { name: 'departed', shape: { kind: 'map', key: { kind: 'node' }, of: StandingShape }, durable: false },
+    { name: 'current', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'previous', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'quorum', shape: { kind: 'int' }, durable: false },
+    { name: 'quorate', shape: { kind: 'bool' }, durable: false },
+    { name: 'waiting', shape: { kind: 'bool' }, durable: false },
+    { name: 'lowest', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+    { name: 'highest', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+    { name: 'standing', shape: { kind: 'bool' }, durable: false },
+    { name: 'floor', shape: { kind: 'int' }, durable: false },
+    { name: 'syncing', shape: { kind: 'bool' }, durable: false },
+    { name: 'heard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'concluded', shape: RingQuorumShape, durable: false },
+    { name: 'concludedVotes', shape: { kind: 'option', of: VoteCountShape }, durable: false },
+    { name: 'deviceVotes', shape: { kind: 'int' }, durable: false },
+    { name: 'deviceName', shape: { kind: 'option', of: { kind: 'text' } }, durable: false },
+    { name: 'registering', shape: { kind: 'option', of: { kind: 'text' } }, durable: false },
+    { name: 'masterWins', shape: { kind: 'bool' }, durable: false },
+    { name: 'operable', shape: { kind: 'bool' }, durable: false },
+    { name: 'polledOn', shape: { kind: 'option', of: RingShape }, durable: false },
+    { name: 'awaited', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<VotequorumState, Open<VotequorumState>>(before, write),
+}
+
+/** spec/votequorum/votequorum.mu:138 */
+export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
+  hears: Regular
+    | Speak
+    | Turn
+    | Activate
+    | Deliver
+    | SetExpectedVotes
+    | SetNodeVotes
+    | SetDeviceVotes
+    | CancelWaitForAll
+    | Reload
+    | ShutDown
+    | RegisterDevice
+    | UnregisterDevice
+    | RenameDevice
+    | PollDevice
+    | SetMasterWins
+    | GetQuorum
+    | GetInfo,
+  emits: ExpectedVotesChanged
+    | QuorumChanged
+    | QuorumReported
+    | Multicast
+    | NodeListChanged
+    | Leave
+    | Hold
+    | Release
+    | Answered
+    | Info
+    | VotesReported
+    | NoInfo,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Votequorum',
+  module: 'votequorum/votequorum',
+  hash: '938e6400b4aecfcc62fe3bc128706e9c3de1025217a957a4846511181518ee7a',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [
+    { kind: 'record', name: 'shrink', tag: true, fields: [] },
+    { kind: 'record', name: 'poll', tag: true, fields: [] },
+  ],
+  receives: [],
+  hears: [
+    RegularShape,
+    SpeakShape,
+    TurnShape,
+    ActivateShape,
+    DeliverShape,
+    SetExpectedVotesShape,
+    SetNodeVotesShape,
+    SetDeviceVotesShape,
+    CancelWaitForAllShape,
+    ReloadShape,
+    ShutDownShape,
+    RegisterDeviceShape,
+    UnregisterDeviceShape,
+    RenameDeviceShape,
+    PollDeviceShape,
+    SetMasterWinsShape,
+    GetQuorumShape,
+    GetInfoShape,
+  ],
+  sends: [],
+  emits: [
+    ExpectedVotesChangedShape,
+    QuorumChangedShape,
+    QuorumReportedShape,
+    MulticastShape,
+    NodeListChangedShape,
+    LeaveShape,
+    HoldShape,
+    ReleaseShape,
+    AnsweredShape,
+    InfoShape,
+    VotesReportedShape,
+    NoInfoShape,
+  ],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

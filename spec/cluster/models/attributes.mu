@@ -1,0 +1,168 @@
+/// Transient node attributes under the controller: promotion scores across restarts and fencing, dampening, and notifications.
+
+use cluster/properties: ActiveOnce, FreshScores, PromotedByScore, ScoreRequested
+use policy/cib: Promotion
+use cluster/controller: Announced, Cluster, Controller, Run
+use cluster/attribute-values: AttributeUpdate, AttributeValue
+use cluster/attributes: Attributes, UpdateAttribute
+use cluster/executor: Executor
+use cluster/fence-levels: Topology
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/outcomes: raised
+use cluster/replication: Replicator
+use cluster/models/cibs: bare, frozen, promotable, sized
+use cluster/models/world: RoomPort, FragileDisk, Trials, Rooms, Gone, Dark, Kill, Part, Mend, working
+
+signal SetScore(node: Node)
+signal SetPing(private: bool)
+
+fn unscored(given: Cluster): Cluster =
+  given with { cib: given.cib with { nodes: [n with { promotions: [] } for n in given.cib.nodes] } }
+
+fn one(): AttributeValue = AttributeValue(exact: "1", parsed: raised)
+
+/// What agents do with `crm_master` and `attrd_updater`.
+machine AttributeCalls {
+  config {
+    /// The agent sets its score while it starts.
+    atStart: bool = false
+  }
+  state {
+    calls: int = 0
+    fencedOnce: set<Node> = {}
+    notified: bool = false
+  }
+  routine update(given: AttributeUpdate) {
+    calls := calls + 1
+    emit UpdateAttribute(id: calls, update: given)
+  }
+  routine score(node: Node) {
+    emit ScoreRequested(resource: "web", machine: node)
+    let value = one() with { promotion: Some(Promotion(name: "web", number: None, score: 1)) }
+    update(AttributeUpdate(node: node, name: "master-web", assignment: Assign(value)))
+  }
+  on SetScore(node) { score(node) }
+  on SetPing(private) {
+    update(AttributeUpdate(node: self, name: "pingd", assignment: Assign(one()), private: private, dampen: Some(5s)))
+  }
+  on Run(job) {
+    if job.task == "promote" { emit PromotedByScore(resource: job.name) }
+    if job.task == "start" and config.atStart { score(self) }
+    when job.notifies is Some(key) and key.moment == "post" else "it is no post-notification"
+    notified := true
+  }
+  on Announced(word) {
+    when word is Fenced(node, done, _) and done else "it is no fencing"
+    fencedOnce := fencedOnce + { node }
+  }
+}
+
+stack Attributed = RoomPort, FragileDisk, Replicator, Attributes, FenceScheduler, Fencer, Controller, Executor, Trials,
+  AttributeCalls
+
+model AttributeRules {
+  nodes members: 2 of Attributed {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: unscored(promotable(sized(2), false)) },
+    Trials { instances: 2 }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+  }
+  monitors FreshScores, ActiveOnce
+  begins idle:
+    forall a, b in members:
+      a.up
+        and a.Controller.phase == Acting
+        and a.Controller.quorate
+        and a.steps == {}
+        and not a.stale
+        and a.replica == b.replica
+  always agreed:
+    forall a, b in members:
+      a.Controller.phase == Acting and b.Controller.phase == Acting and a.replica.place == b.replica.place
+        implies a.Controller.attributes == b.Controller.attributes
+}
+
+/// A node gets its score from itself or its peer, while its daemon restarts.
+model ScoreRestart of AttributeRules {
+  world {
+    gone after Dark
+    restarts
+    operator SetScore(node in { 1 }) at members <= 1
+    operator Kill at members <= 1
+  }
+  sometimes promotes: exists n in members: n.Trials.promoted
+  expect holds, distinct 17_314
+}
+
+/// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
+model ScoreFenced {
+  nodes weak: 1 of Attributed {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: frozen(unscored(promotable(sized(2), false))) },
+    AttributeCalls { atStart: true }
+  }
+  nodes strong: 1 of Attributed {
+    RoomPort {
+      room: 3,
+      quorum: 1,
+      all: 2,
+      topology: Topology(levels: [], devices: [working with { name: "foreign" }])
+    },
+    Controller { initial: frozen(unscored(promotable(sized(2), false))) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator Part(alone in { 1 }) at room <= 1
+    operator Mend at room <= 1
+  }
+  begins idle: forall a in weak, b in strong: a.Trials.promoted and a.steps == {} and a.replica == b.replica
+  sometimes returns:
+    forall n in strong: 1 in n.fencedOnce and n.Controller.phase == Acting and 1 in n.Controller.members
+  always voided:
+    forall n in strong:
+      1 in n.fencedOnce and n.Controller.phase == Acting implies 1 not in keys(n.Controller.attributes)
+  expect holds, distinct 2_025
+}
+
+/// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.
+model AttributeDampened of AttributeRules {
+  nodes members: 2 of Attributed { RoomPort { room: 3, quorum: 2 }, Controller { initial: bare(2) } }
+  nodes room: 1 of Rooms
+  world {
+    timers early <= 1
+    operator SetPing(private in { false, true }) at members <= 1
+    operator Part(alone in { 1 }) at room <= 1
+  }
+  always private: forall n in members: forall _, a in n.table[n.id]: not a.private or a.written == None
+  always notForgotten:
+    forall n in members: n.Attributes.phase == Sharing implies n.table[n.id] != {} or n.calls == size(n.updates)
+  fair weak deliver, timers
+  leadsTo written:
+    exists n in members: exists _, a in n.table[n.id]: not a.private
+    ~> exists n in members: n.Controller.attributes != {}
+  sometimes delayed: exists n in members: exists _, a in n.table[n.id]: not a.private and a.written == None
+  expect holds, distinct 2_958
+}
+
+/// The score that a start sets aborts the transition. The instance hears of its start all the same.
+model ScoreNotified {
+  nodes members: 1 of Attributed {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: unscored(promotable(sized(1), true)) },
+    AttributeCalls { atStart: true }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+  }
+  always toldOfStart: forall n in members: n.Trials.promoted implies n.notified
+  sometimes promotes: exists n in members: n.Trials.promoted
+  expect holds, distinct 34
+}

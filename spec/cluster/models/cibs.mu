@@ -1,0 +1,116 @@
+/// Small CIBs for the controller's models.
+
+use policy/cib: Cib, NodeEntry, Operation, Promotion, ResourceEntry, Ticket
+use policy/values: Block, Rule, Value
+use cluster/controller: Cluster
+
+const whenever: Rule = Known(true)
+fn value(t: text, truth: bool?, ms: int?): Value =
+  Value(text: t, truth: truth, score: None, ms: ms, number: None, thousandths: None)
+fn set(values: map<text, Value>): list<Block> = [Block(rule: whenever, values: values)]
+
+fn trialNode(name: text): NodeEntry =
+  NodeEntry(
+    name: name,
+    permanent: set({ "#uname": value(name, None, None) }),
+    transient: [],
+    failures: [],
+    promotions: [],
+    health: [],
+    peer: None
+  )
+
+/// One resource that may run anywhere, and a device that fences everybody.
+fn trial(names: list<text>, fencing: bool, watched: list<int>): Cib =
+  Cib(
+    now: 0,
+    quorate: false,
+    panics: false,
+    coordinator: None,
+    settings: set({ "stonith-enabled": value("", Some(fencing), None), "have-watchdog": value("", Some(true), None) }),
+    resourceDefaults: [],
+    operationDefaults: [],
+    nodes: [trialNode(n) for n in names],
+    resources: [
+      ResourceEntry(
+        name: "web",
+        sort: Primitive,
+        parent: None,
+        members: [],
+        class: "ocf",
+        provider: "muster",
+        type: "Trial",
+        meta: [],
+        operations: [Operation(name: "monitor", interval: i, role: 0, values: {}, blocks: []) for i in watched]
+      )
+    ],
+    constraints: [],
+    tickets: {}
+  )
+
+fn cluster(fencing: bool, watched: list<int>): Cluster =
+  Cluster(source: "", cib: trial(["a", "b", "c"], fencing, watched), hosts: { 1: 0, 2: 1, 3: 2 })
+
+/// The fenced cluster with one, two or three nodes.
+fn sized(count: int): Cluster =
+  Cluster(
+    source: "",
+    cib: trial(take(["a", "b", "c"], count), true, []),
+    hosts: { n: h for n, h in cluster(true, []).hosts where h < count }
+  )
+
+fn withOption(given: Cluster, name: text, on: bool): Cluster =
+  given with { cib: given.cib with { settings: set({ name: value("", Some(on), None) }) + given.cib.settings } }
+
+/// No resources, and so nothing to fence for: only the configuration is left to explore.
+fn bare(count: int): Cluster = sized(count) with { cib: sized(count).cib with { resources: [] } }
+
+/// `web` as a promotable clone, which every node may promote.
+fn promotable(given: Cluster, notify: bool): Cluster {
+  let web = given.cib.resources[0]
+  let meta = set({ "promotable": value("", Some(true), None), "notify": value("", Some(notify), None) })
+  return given with {
+    cib: given.cib with {
+      nodes: [n with { promotions: [Promotion(name: "web", number: None, score: 5)] } for n in given.cib.nodes],
+      resources: [web with { name: "webs", sort: Clone, members: [1], meta: meta }, web with { parent: Some(0) }]
+    }
+  }
+}
+
+/// `web` depends on the ticket `shop`.
+fn ticketed(given: Cluster, loss: text): Cluster =
+  given with { cib: given.cib with { constraints: [Needs(Ticket(ticket: "shop", resource: 0, role: 0, loss: loss))] } }
+
+/// With an unrelated resource whose start never ends.
+fn withStuck(given: Cluster): Cluster =
+  given with {
+    cib: given.cib with { resources: append(given.cib.resources, given.cib.resources[0] with { name: "stuck" }) }
+  }
+
+fn withDisabled(given: Cluster, device: text): Cluster {
+  let entry = given.cib.resources[0] with {
+    name: device,
+    class: "stonith",
+    meta: set({ "target-role": value("stopped", None, None) })
+  }
+  return given with { cib: given.cib with { resources: append(given.cib.resources, entry) } }
+}
+
+fn inMaintenance(given: Cluster, host: int): Cluster {
+  var changed = given
+  changed.cib.nodes[host].permanent :=
+    set({ "maintenance": value("true", Some(true), None) }) + given.cib.nodes[host].permanent
+  return changed
+}
+
+fn frozen(given: Cluster): Cluster =
+  given with {
+    cib: given.cib with { settings: set({ "no-quorum-policy": value("freeze", None, None) }) + given.cib.settings }
+  }
+
+/// A promotable clone is to have no primary.
+fn unpromoted(given: Cluster): Cluster {
+  var cib = given.cib
+  cib.resources[0].meta := cib.resources[0].meta + set({ "target-role": value("unpromoted", None, None) })
+  return given with { cib: cib }
+}

@@ -1,0 +1,538 @@
+/// The guarantees of `promises` on one, two (`two_node`) and three nodes, with faults and operator commands combined.
+///
+/// Rings are bounded where nodes restart: one that is always back before the fence device acts is fenced for ever.
+
+use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
+use cluster/models/cibs: sized, bare, promotable, ticketed, frozen, inMaintenance, withDisabled, withOption, withStuck,
+  unpromoted
+use cluster/models/world: Controlled, Rooms, ExecutorRules, Gone, Dark, Part, Tear, Mend, Unplug, Kill, KillAll,
+  LoseDisk, Fail, Command, Wish, web, primary, twoSupplies, outdatedList
+
+model ClusterGuarantees {
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2 },
+    Controller { initial: sized(3) },
+    Console { base: sized(3) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+  }
+  monitors ActiveOnce, ChangesKept, FencedIsOff, ExecutorRules
+  fair weak deliver, restarts
+  fair strong timers
+  begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)
+}
+
+// ---------------------------------------------------------------- the configuration
+
+/// A pair splits, either half or both take a change, and they merge.
+model PairChanges of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: bare(2) },
+    Console { base: bare(2) }
+  }
+  world {
+    operator Part(alone in { 2 }) at room <= 1
+    operator Mend at room <= 1
+    operator Command(wish in { Replace }) at members <= 2
+  }
+  /// By the text of the CIB, whatever its revision says.
+  always textKept:
+    forall a, b in members:
+      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
+        implies b.replica.cluster.source != ""
+  sometimes conflict: exists n in members: n.discarded != []
+  within oneRequest: sum([size(n.pending) for n in members where n.up]) <= 1
+  expect holds, distinct 22_309
+}
+
+/// One node of a pair is fenced, misses a change and returns.
+model PairReturns of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: sized(2) },
+    Console { base: sized(2) }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Part(alone in { 2 }) at room <= 1
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  /// By the text of the CIB, whatever its revision says.
+  always textKept:
+    forall a, b in members:
+      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
+        implies b.replica.cluster.source != ""
+
+  expect holds, distinct 10_979
+}
+
+/// A change reaches only the node that took it, and the majority takes another.
+model ClusterTornChange of ClusterGuarantees {
+  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
+  world {
+    operator Tear(alone in { 1 }) at room <= 1
+    operator Mend at room <= 1
+    operator Command(wish in { Replace }) at { 1, 2 } <= 2
+  }
+  /// By the text of the CIB, whatever its revision says.
+  always textKept:
+    forall a, b in members:
+      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
+        implies b.replica.cluster.source != ""
+
+  within inTurn:
+    size(1.wishes) <= 1
+      and size(2.wishes) <= 1
+      and (2.pending == {} or 2.Controller.members == { 2, 3 })
+      and (1.pending == {} or 4.torn != {} or 4.highest > 3)
+  expect holds, distinct 11_768
+}
+
+/// Node 3 misses a change, and node 2 loses its disk or gets a stale one. They may form a quorum before node 1 is back.
+model ClusterLostDisk of ClusterGuarantees {
+  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
+  world {
+    gone after Dark
+    restarts
+    operator Part(alone in { 3 }) at room <= 1
+    operator Kill at { 1 } <= 1
+    operator LoseDisk(blank in { true, false }) at { 2 } <= 1
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  /// By the text of the CIB, whatever its revision says.
+  always textKept:
+    forall a, b in members:
+      Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
+        implies b.replica.cluster.source != ""
+
+  within inTurn:
+    if 1.acknowledged == {} then 1.up and 2.up and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
+    else 2.up or not 1.up
+  expect holds, distinct 61_062
+}
+
+/// Parameters change while the resource is started, promoted or demoted.
+model ChangeInFlight of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: promotable(sized(1), false) },
+    Console { base: promotable(sized(1), false) }
+  }
+  world {
+    operator Command(wish in { Redefine }) at members <= 2
+  }
+  always takesEffect: 1.idle implies not 1.redefined
+  expect holds, distinct 116
+}
+
+/// A wrong parameter is corrected. The transition that clears the failure still has the ban that it caused.
+model ChangeCorrects of ChangeInFlight {
+  nodes members { Trials { misconfigured: true } }
+  always takesEffect: 1.idle implies not 1.redefined
+  sometimes starts: 1.active
+  expect holds, distinct 73
+}
+
+/// One change calls for a reload and for a demotion.
+model ChangeDemotes of ChangeInFlight {
+  nodes members { Console { base: unpromoted(promotable(sized(1), false)) }, Controller { reloads: true } }
+  always takesEffect: 1.idle implies not 1.redefined
+  sometimes demoted: Redefine in 1.acknowledged and 1.idle and 1.active and not 1.Trials.promoted
+  expect holds, distinct 89
+}
+
+/// A cleanup and a change of parameters, in any order, while actions are in flight.
+model CleanupInFlight of ChangeInFlight {
+  world {
+    operator Command(wish in { Redefine, Cleanup }) at members <= 3
+  }
+  always eventually idles: 1.idle
+  expect holds, distinct 2_298
+}
+
+/// Standby outlasts a restart.
+model PairStandby of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: sized(2) },
+    Console { base: sized(2) }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator KillAll at room <= 1
+    operator Command(wish in { Standby }) at { 1 } <= 1
+  }
+  always staysInStandby: Standby in 1.acknowledged and 1.up and 1.idle implies 1 not in placesOf(ActiveOnce.active, web)
+  expect holds, distinct 5_988
+}
+
+// ---------------------------------------------------------------- daemons and machines
+
+/// Any three faults and commands on a single node.
+model SingleNode of ClusterGuarantees {
+  nodes members: 1 { RoomPort { room: 2, quorum: 1 }, Controller { initial: sized(1) }, Console { base: sized(1) } }
+  world {
+    gone after Dark
+    restarts
+    operator Kill at members <= 2
+    operator Unplug(node in { 1 }) at room <= 1
+    operator Command(wish in { Shutdown, Cleanup, Replace }) at members <= 2
+    faults <= 3
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  expect holds, distinct 12_233
+}
+
+/// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.
+model PairFaults of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: sized(2) },
+    Console { base: sized(2) }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Kill at members <= 1
+    operator Unplug(node in { 1 }) at room <= 1
+    operator Part(alone in { 2 }) at room <= 1
+    operator Fail at { 1 } <= 1
+    operator Command(wish in { Shutdown }) at { 1 } <= 1
+    faults <= 2
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  within rings: forall o in room: o.highest <= 5
+  expect holds, distinct 53_982
+}
+
+/// Each node has one probe or start at a time, and two resources to probe.
+model PairWindow of PairFaults {
+  nodes members {
+    Controller { initial: withDisabled(sized(2), "spare"), window: 1 },
+    Console { base: withDisabled(sized(2), "spare") }
+  }
+  world { faults <= 1 }
+  always withinWindow: forall n in members: forall _, count in n.index.load: count <= 1
+  always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
+  sometimes defers: exists n in members: n.backlog != {}
+  expect holds, distinct 2_296
+}
+
+/// All daemons are killed while the resource runs on, and return in any order.
+model ClusterRestartsAll of ClusterGuarantees {
+  world {
+    gone after Dark
+    restarts
+    operator KillAll at room <= 1
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  within rings: forall o in room: o.highest <= 6
+  expect holds, distinct 39_280
+}
+
+/// Node 1 shuts down in maintenance mode, which leaves its resource running; then maintenance ends.
+model PairMaintenance of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: sized(2) },
+    Console { base: sized(2) }
+  }
+  world {
+    gone after Dark
+    operator Command(wish in { Maintain, Resume, Shutdown }) at members <= 3
+  }
+  sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
+  within oneRequest: size(2.pending) <= 1
+  within roles: 1.wishes == take([Shutdown], size(1.wishes)) and Shutdown not in 2.wishes
+  expect holds, distinct 14_810
+}
+
+/// A shutdown waits for a stop, however slow, and nobody is fenced.
+model ClusterShutdown of ClusterGuarantees {
+  world {
+    gone after Dark
+    operator Command(wish in { Shutdown }) at { 1 } <= 1
+  }
+  always notFenced: FencedIsOff.off == {}
+  leadsTo leaves: 1.wishes != [] ~> not 1.up
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  expect holds, distinct 136
+}
+
+/// A node leaves cleanly, returns, and is cut off before its peer has seen the end of the synchronisation.
+model PairRejoins of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: sized(2) },
+    Console { base: sized(2) }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Command(wish in { Shutdown }) at { 1 } <= 1
+    operator Tear(alone in { 1, 2 }) at room <= 1
+  }
+
+  within rings: forall o in room: o.highest <= 6
+  /// A node that has nothing left to do has fenced the peer that ran beside it.
+  always noRival:
+    no a, b in members:
+      a.idle
+        and a.Controller.members == { a.id }
+        and get(3.rings, a.id) == Some(a.Controller.ring)
+        and a.replica.cluster.cib.quorate
+        and not a.released
+        and b.id != a.id
+        and b.id in keys(3.rings)
+        and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].peer != None
+        and b.served
+        and not b.released
+  expect holds, distinct 9_135
+}
+
+// ---------------------------------------------------------------- fencing and agents
+
+/// The fence devices do not work from the first survivor.
+model ClusterOneFencer of ClusterGuarantees {
+  nodes members { RoomPort { unwired: { 2 } } }
+  world {
+    gone after Dark
+    operator Unplug(node in { 1 }) at room <= 1
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  expect holds, distinct 126
+}
+
+/// No survivor reaches both devices of the only level.
+model ClusterSplitLevel of ClusterOneFencer {
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2, unwired: { 3 }, topology: twoSupplies },
+    Controller { initial: sized(3) }
+  }
+  nodes room: 1 of Rooms
+  expect holds, distinct 150
+}
+
+/// A device that is no longer wired to its node has been disabled.
+model ClusterDisabledDevice of ClusterGuarantees {
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2, topology: outdatedList },
+    Controller { initial: withDisabled(sized(3), "foreign") }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    operator Kill at { 1 } <= 1
+  }
+  sometimes moves: 2.Trials.active
+  expect holds, distinct 38
+}
+
+/// The promoted instance loses its daemon or its link, and an operation may fail.
+model PairPromotes of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: promotable(sized(2), false) },
+    Trials { instances: 2 },
+    Console { base: promotable(sized(2), false) }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Kill at { 1 } <= 1
+    operator Part(alone in { 2 }) at room <= 1
+    operator Fail at { 1 } <= 1
+    faults <= 2
+  }
+  sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
+  within rings: forall o in room: o.highest <= 5
+  expect holds, distinct 7_123
+}
+
+/// The daemon of the promoted instance restarts while its node is in maintenance.
+model PairPrimaryRestarts of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
+    Controller { initial: inMaintenance(promotable(sized(2), false), 1) },
+    Trials { instances: 2, primaries: { 2 } }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    restarts
+    operator Kill at { 2 } <= 1
+  }
+  expect holds, distinct 150
+}
+
+/// The resource is removed from the CIB while its daemon is down.
+model PairOrphan of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
+    Controller { initial: sized(2) },
+    Console { base: bare(2) }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Kill at { 1 } <= 1
+    operator Command(wish in { Replace }) at { 2 } <= 1
+  }
+  always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
+  expect holds, distinct 1_828
+}
+
+/// The same while a restarted daemon waits for its peer, before it has probed anything.
+model StartupOrphan of PairOrphan {
+  nodes members: 1 of Controlled {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: withOption(sized(2), "stonith-enabled", false) },
+    Console { base: bare(2) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  expect holds, distinct 232
+}
+
+/// A probe fails on a node without quorum, under `no-quorum-policy=freeze`.
+model FrozenProbe of ClusterGuarantees {
+  nodes members: 1 of Controlled {
+    RoomPort { room: 2, quorum: 2 },
+    Controller { initial: frozen(sized(3)) },
+    Trials { broken: { "monitor" } }
+  }
+  nodes room: 1 of Rooms
+  begins settled: 1.waits
+  always eventually idles: 1.idle
+  expect holds, distinct 10
+}
+
+/// Every notification fails.
+model PairFailingNotify of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: promotable(sized(2), true) },
+    Trials { instances: 2, broken: { "notify" } },
+    Console { base: promotable(sized(2), true) }
+  }
+  world {
+    operator Command(wish in { Standby }) at { 1 } <= 1
+  }
+  begins settled: forall n in members: n.Controller.members == { 1, 2 }
+  always transitionsEnd: forall n in members: n.replica.place.index <= 40
+  always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
+  expect holds, distinct 1_197
+}
+
+// ---------------------------------------------------------------- tickets within a site
+
+/// A lease that is not renewed ends, also when the node that took it is lost.
+model PairLease of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: ticketed(sized(2), "stop") },
+    Console { base: ticketed(sized(2), "stop") }
+  }
+  world {
+    gone after Dark
+    operator Command(wish in { Lease }) at { 2 } <= 1
+    operator Unplug(node in { 2 }) at room <= 1
+  }
+  leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
+  sometimes runs: ActiveOnce.active != {}
+  expect holds, distinct 1_315
+}
+
+/// The stop does not wait for an unrelated action.
+model LeaseBesideStuck of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: ticketed(sized(1), "stop") },
+    Console { base: withStuck(ticketed(sized(1), "stop")) }
+  }
+  world {
+    operator Command(wish in { Lease, Replace }) at { 1 } <= 2
+  }
+  leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
+  sometimes runs: ActiveOnce.active != {}
+  expect holds, distinct 311
+}
+
+/// Nor does deadman fencing.
+model LeaseDeadman of LeaseBesideStuck {
+  nodes members {
+    Controller { initial: ticketed(sized(1), "fence") },
+    Trials { broken: { "stop" } },
+    Console { base: withStuck(ticketed(sized(1), "fence")) }
+  }
+  world {
+    gone after Dark
+    operator Command(wish in { Lease, Replace }) at { 1 } <= 2
+  }
+
+  expect holds, distinct 268
+}
+
+/// Nor does the probe of a daemon that has restarted and knows nothing of its resource.
+model LeaseUnprobed of LeaseBesideStuck {
+  nodes members: 2 {
+    RoomPort { room: 3, all: 2, unwired: { 1, 2 } },
+    Controller { initial: ticketed(sized(2), "stop") },
+    Console { base: withStuck(ticketed(sized(2), "stop")) }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Command(wish in { Lease, Replace }) at { 2 } <= 2
+    operator Kill at { 1 } <= 1
+  }
+  within inTurn:
+    size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
+  expect holds, distinct 10_492
+}
+
+/// A grant does not come back from disk.
+model GrantAfterReboot of ClusterGuarantees {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: ticketed(sized(1), "stop") },
+    Console { base: ticketed(sized(1), "stop") }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Command(wish in { Grant }) at { 1 } <= 1
+    operator Unplug(node in { 1 }) at room <= 1
+  }
+  always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
+  expect holds, distinct 114
+}
+
+/// A site reports that a revoked ticket is vacant only when it is, also if a stop fails or a daemon dies.
+model PairRevokes of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: ticketed(sized(2), "stop") }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    restarts
+    operator Command(wish in { Grant, Revoke }) at { 2 } <= 2
+    operator Kill at { 1 } <= 1
+    operator Fail at { 1 } <= 1
+    faults <= 3
+  }
+  within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
+  always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
+  sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
+  expect holds, distinct 37_624
+}

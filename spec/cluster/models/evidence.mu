@@ -1,0 +1,106 @@
+/// The guarantees of `promises`, as far as traces show them. Nobody watches the machines there: agents' results are the evidence.
+
+use totem/types: Regular
+use cluster/properties: Activity, Role, activated, deactivated, withinLimit
+use policy/unpack/resources: promotions
+use policy/state: Work, topOf
+use cluster/controller: Announced, Finished, FirstCib, Obey, Planned, Released
+use cluster/fencer: Shoot, FencingOver
+use cluster/remote-executor: RemoteStarted
+
+/// Resources that do not require fencing are meant to start before it.
+fn limitsIn(work: Work): map<Role, int> {
+  var limits: map<Role, int> = {}
+  for r in indices(work.resources) {
+    let resource = work.resources[r]
+    let top = work.resources[topOf(work, r)]
+    if resource.sort == Primitive and not resource.device and (resource.needs == Fencing or not work.options.fencing) {
+      if top.sort != Clone { limits[Role(resource: resource.name, promoted: false)] := 1 }
+      if top.promotable {
+        limits[Role(resource: resource.name, promoted: true)] := promotions(work, topOf(work, r))
+      }
+    }
+  }
+  return limits
+}
+
+/// A resource is active until its agent says otherwise or its node is fenced, also when the daemon has ended.
+monitor RecordedActivity {
+  state {
+    active: Activity = {}
+    limits: map<Node, map<Role, int>> = {}
+    /// For satellites, which compute no transition.
+    latest: map<Role, int> = {}
+    fences: bool = true
+  }
+  routine clear(node: Node) { active := deactivated(active, keys(active), node) }
+
+  on Planned(transition) at node {
+    limits[node] := limitsIn(transition.work)
+    latest := limits[node]
+    fences := transition.work.options.startupFencing
+  }
+  on Finished(job, ending) at node {
+    when ending.status == 0 and job.task != "notify" else "it shows nothing"
+    let started = Role(resource: job.name, promoted: false)
+    let primary = started with { promoted: true }
+    let role = if job.task == "promote" or ending.code == 8 then primary else started
+    if ending.code == 7 or job.task == "stop" and ending.code == 0 {
+      active := deactivated(active, { started, primary }, node)
+    } else if ending.code in { 0, 8 } {
+      active := activated(deactivated(active, { primary }, node), role, node)
+      let most = get(limits, node) ?? latest
+      when job.task in { "start", "promote" } and role in keys(most) else "the cluster has only found it"
+      assert once: withinLimit(active, role, most[role])
+    }
+  }
+  on FencingOver(node: target, action, done) at node {
+    if done and action != "on" { clear(target) }
+  }
+  /// The fencer's own trace may be missing.
+  on Announced(word) at node {
+    when word is Fenced(target, done, _) and done else "it is no fencing"
+    clear(target)
+  }
+  on Obey(order) at node {
+    when order is ConfirmFenced(target) else "it is no fencing"
+    clear(target)
+  }
+  /// Without fencing nothing shows whether the machine went down with its daemon.
+  on crash at node {
+    if not fences { clear(node) }
+  }
+}
+
+/// A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
+monitor RecordedFencing {
+  state {
+    targets: set<Node> = {}
+    /// By whom they count as fenced, while the same daemon runs on.
+    survivors: map<Node, Node> = {}
+    isolates: bool = false
+  }
+  on Planned(transition) at node {
+    isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"
+  }
+  on Shoot(node: target, action) at node {
+    if action in { "reboot", "off" } { targets := targets + { target } }
+  }
+  on FencingOver(node: target, done) at node {
+    if done and target in targets and not isolates { survivors[target] := node }
+    targets := targets - { target }
+  }
+  on FirstCib at node { started(node) }
+  on RemoteStarted at node { started(node) }
+  routine started(node: Node) {
+    targets := targets - { node }
+    survivors := survivors - { node }
+  }
+  on Regular(members) at node {
+    assert staysAway: node not in keys(survivors) or survivors[node] not in members
+  }
+  on Finished(job, ending) at node {
+    assert runsNothing: node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }
+  }
+  on Released at node { assert neverExits: node not in keys(survivors) }
+}

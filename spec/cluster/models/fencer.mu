@@ -1,0 +1,164 @@
+/// The fencer of node 1, and node 2, which leaves and returns. Level 1 is its management board, level 2 its two power supplies.
+
+use totem/types: Ring, Regular
+use cluster/properties: FencedIsOff, PoweredOff, PoweredOn
+use cluster/fence-levels: Level, Topology
+use cluster/models/world: working
+use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, Survey, Surveyed, Shoot, Shot
+
+/// Choices of the world: the node leaves the ring or is back; the call that is under way fails.
+signal Flap
+signal Refuse
+
+machine Switches {
+  state {
+    away: bool = false
+    /// It has been without power since it was last on the ring.
+    dead: bool = false
+    off: set<text> = {}
+    /// The device that was called last, and whether it did what it was told.
+    called: text = ""
+    worked: bool = false
+    believed: bool = false
+  }
+  timer acts(action: text) = 1s
+  timer answers = 1s
+
+  on start { install() }
+  on Flap {
+    // A member that loses its power leaves the ring, and is still off.
+    let restarted = dead
+    away := not away
+    dead := dead and away
+    believed := false
+    off := {}
+    install()
+    if not away { emit Rejoined(node: 2, restarted: restarted) }
+  }
+  routine install() {
+    emit Regular(ring: Ring(rep: self, seq: 1), members: if away then { 1 } else { 1, 2 })
+    if away {
+      emit FencingWanted(
+        node: 2,
+        request: Request(name: "b", action: "reboot", timeout: 1_000, delay: 5_000, barred: {}, succeeded: {})
+      )
+    }
+  }
+  on Survey(node) {
+    let board = Level(index: 1, selector: "b", byName: true, devices: ["board"])
+    let levels = [board with { index: 2, devices: ["left", "right"] }, board]
+    emit Surveyed(
+      node,
+      topology: Topology(levels: levels, devices: [working with { name: d } for d in ["left", "right", "board"]])
+    )
+  }
+
+  on Shoot(device, action) {
+    called := device
+    worked := true
+    arm acts(action)
+  }
+  on Refuse { worked := false }
+  on acts(action) {
+    if worked {
+      off := if action == "off" then off + { called } else off - { called }
+      dead := dead or called == "board" or off == { "left", "right" }
+    }
+    arm answers
+  }
+  on answers { emit Shot(device: called, node: 2, done: worked) }
+  on FencingOver(done) { believed := done }
+}
+
+stack Fencers = Fencer, Switches
+
+monitor Levels {
+  state {
+    boardFailed: bool = false
+  }
+  on Shot(device, done) at node {
+    if device == "board" { boardFailed := not done }
+  }
+  on Shoot(device) at node { assert lowestFirst: device == "board" or boardFailed }
+}
+
+model FencerLevels {
+  nodes 1 of Fencers
+  world {
+    operator Flap at any node <= 3
+    operator Refuse at any node <= 3
+  }
+  monitors Levels
+  always reallyFenced: 1.believed implies 1.dead
+  sometimes afterRejoining: 1.believed and not 1.away
+  sometimes bySupplies: 1.believed and 1.called == "right" and 1.off == {}
+  sometimes staysOff: 1.believed and 1.off == { "left", "right" }
+  expect holds, distinct 729
+}
+
+// ---------------------------------------------------------------- two fencers of one target
+
+/// A call of a power switch, and its answer.
+message SwitchSupply(device: text, action: text)
+message SupplySwitched(device: text)
+
+/// Node 3, which runs while at least one of its two supplies has power.
+machine Supplies {
+  state {
+    unpowered: set<text> = {}
+  }
+  on SwitchSupply(device, action) from peer {
+    unpowered := if action == "off" then unpowered + { device } else unpowered - { device }
+    if unpowered == { "left", "right" } {
+      emit PoweredOff(machine: self)
+    } else {
+      emit PoweredOn(machine: self)
+    }
+    send SupplySwitched(device) to peer
+  }
+}
+
+/// Choices of the world: this fencer gets its turn; a new ring that includes the target makes its attempt void.
+signal TakeTurn
+signal Merge
+
+machine SupplyClient {
+  on TakeTurn {
+    let request = Request(name: "c", action: "reboot", timeout: 1_000, delay: 0, barred: {}, succeeded: {})
+    emit FencingWanted(node: 3, request: request)
+  }
+  on Merge { emit Regular(ring: Ring(rep: 1, seq: 1), members: { 1, 2, 3 }) }
+  on Survey(node) {
+    let level = Level(index: 1, selector: "c", byName: true, devices: ["left", "right"])
+    emit Surveyed(node, topology: Topology(levels: [level], devices: [working with { name: d } for d in level.devices]))
+  }
+  on Shoot(device, action) { send SwitchSupply(device, action: action) to 3 }
+  on SupplySwitched(device) { emit Shot(device: device, node: 3, done: true) }
+}
+
+stack SupplyFencers = Fencer, SupplyClient
+stack SuppliedNode = Supplies
+
+/// An attempt outlasts its ring, so two nodes can fence one target at the same time, even from different partitions. One fencer's `on`
+/// must not fall between the other's two `off` calls while the target has power.
+model FencersOverlap {
+  nodes fencers: 2 of SupplyFencers
+  nodes target: 1 of SuppliedNode
+  world {
+    links stream
+    operator TakeTurn at fencers <= 2
+    operator Merge at fencers <= 2
+  }
+  monitors FencedIsOff
+  sometimes bothFence: forall n in fencers: n.attempts != {}
+  expect holds, distinct 2_485
+}
+
+/// Shows why `promises` assumes that at most two attempts overlap. A call in flight cannot be recalled, so an `on` of the second
+/// attempt can defeat a third, after the first has restored the other supply.
+model FencersOverlapThrice of FencersOverlap {
+  world {
+    operator TakeTurn at fencers <= 3
+  }
+  expect violated reallyOff in 24 steps
+}

@@ -1,0 +1,44 @@
+/// Words that go over the ring in parts, while rings are abandoned halfway.
+
+use totem/types: Deliver, Multicast, Regular, Ring
+use cluster/controller: Announce, Announced, Place
+use cluster/stacks: ControllerWords
+
+/// Says one word on each ring. Both of its parts name the ring.
+machine Announcer {
+  state {
+    current: Ring? = None
+    heard: set<Node> = {}
+    together: set<Node> = {}
+    garbled: bool = false
+  }
+
+  on Regular(ring, members) {
+    current := Some(ring)
+    together := members
+    heard := {}
+    emit Announce(word: Expired(ring, ticket: "", place: Place(ring: ring, index: 0)))
+  }
+  on Announced(word, from) {
+    match word {
+      Expired(ring, _, place) where place.ring == ring => if Some(ring) == current {
+        heard := heard + { from }
+      }
+      _ => garbled := true
+    }
+  }
+}
+
+stack Announcers = ControllerWords, Announcer
+
+model WordsInParts {
+  nodes 2 of Announcers { ControllerWords { largestPart: 56 } }
+  world {
+    views Regular, Multicast, Deliver, any order
+    partitions <= 2
+    abandoned <= 2
+  }
+  always neverMixed: no n in nodes: n.garbled
+  always allArrive: forall n in nodes: n.heard == n.together and n.begun == {}
+  expect holds, distinct 63
+}

@@ -1,0 +1,207 @@
+/// Live migration under faults. The guest travels over a network of its own, which works while the ring is partitioned.
+
+use cluster/properties: PoweredOff, PoweredOn
+use cluster/controller: Cluster, Controller, Planned, Run, Ended
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/outcomes: Ending, Job
+use cluster/replication: Replicator
+use cluster/models/cibs: set, sized, trial, value
+use cluster/models/world: Room, RoomPort, FragileDisk, Console, Command, Wish, Gone, Dark, Part, Tear, Kill, Fail
+
+message GuestCall(job: Job, target: Node)
+message GuestResult(job: Job, code: int)
+
+fn migrating(given: Cluster): Cluster =
+  given with { cib: given.cib with { resourceDefaults: set({ "allow-migrate": value("true", Some(true), None) }) } }
+
+/// Where the guest really runs. After `Fail`, a half of a migration does its work and reports a failure.
+machine Hypervisors {
+  state {
+    guests: set<Node> = {}
+    unpowered: set<Node> = {}
+    starts: int = 0
+    /// A start found the guest running, which the cluster did not know.
+    overlooked: bool = false
+    failing: bool = false
+  }
+  on Fail { failing := true }
+  on PoweredOff(machine) {
+    guests := guests - { machine }
+    unpowered := unpowered + { machine }
+  }
+  on PoweredOn(machine) { unpowered := unpowered - { machine } }
+  on GuestCall(job, target) from peer {
+    when peer not in unpowered else "it has no power"
+    var code = 0
+    match job.task {
+      "start" => {
+        overlooked := guests != {}
+        guests := guests + { peer }
+        starts := starts + 1
+      }
+      "stop" => guests := guests - { peer }
+      "migrate_to" => if peer in guests and target not in unpowered {
+        guests := guests - { peer } + { target }
+      } else {
+        code := 1
+      }
+      _ => code := if peer in guests then 0 else 7
+    }
+    if failing and job.task in { "migrate_to", "migrate_from" } {
+      failing := false
+      code := 1
+    }
+    send GuestResult(job, code: code) to peer
+  }
+}
+
+machine GuestAgent {
+  config {
+    room: Node
+  }
+  state {
+    target: Node = self
+  }
+  timer copies(job: Job) = 1s
+
+  on Planned(transition, cluster) {
+    let assigned = { r.place for r in transition.work.resources where r.sort == Primitive }
+    target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self
+  }
+  on Run(job) {
+    if job.task == "migrate_to" {
+      arm copies(job)
+    } else {
+      send GuestCall(job, target: self) to config.room
+    }
+  }
+  on copies(job) { send GuestCall(job, target: target) to config.room }
+  on GuestResult(job, code) { emit Ended(job, ending: Ending(status: 0, code: code, at: 0)) }
+}
+
+stack GuestHost = RoomPort, FragileDisk, Replicator, FenceScheduler, Fencer, Controller, Executor, GuestAgent, Console
+stack GuestRoom = Room, Hypervisors
+
+/// The guest's node goes into standby.
+model Migration {
+  nodes members: 3 of GuestHost {
+    RoomPort { room: 4, quorum: 2 },
+    Controller { initial: migrating(sized(3)) },
+    GuestAgent { room: 4 }
+  }
+  nodes room: 1 of GuestRoom
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator Command(wish in { Standby }) at 1 <= 1
+  }
+  begins runs:
+    (forall o in room: o.guests == { 1 })
+      and forall a, b in members: a.up and a.Controller.phase == Acting and a.steps == {} and a.replica == b.replica
+  always once: forall o in room: size(o.guests) <= 1 and not o.overlooked
+  sometimes live: (forall o in room: o.guests == { 2 } and o.starts == 1) and forall n in members: n.steps == {}
+  expect holds, distinct 109
+}
+
+/// The source is cut off at any point, and goes on until it is fenced.
+model MigrationSourceLost of Migration {
+  world {
+    gone after Dark
+    timers early <= 1
+    operator Part(alone in { 1 }) at room <= 1
+  }
+  expect holds, distinct 84_306
+}
+
+model MigrationTargetLost of Migration {
+  world {
+    gone after Dark
+    operator Part(alone in { 2 }) at room <= 1
+  }
+  expect holds, distinct 32_636
+}
+
+/// A half of the migration reports a failure.
+model MigrationFails of Migration {
+  world {
+    operator Fail at room <= 1
+  }
+  sometimes recovers: forall o in room: o.guests != {} and o.starts == 2
+  expect holds, distinct 6_042
+}
+
+/// The ring breaks when the request has reached only the source, which begins a migration that no other node knows of.
+model MigrationUnseen of Migration {
+  world {
+    gone after Dark
+    operator Tear(alone in { 1 }) at room <= 1
+    timers early <= 1
+  }
+  expect holds, distinct 39_021
+}
+
+/// The guest has another agent, and node 1 is in standby.
+fn withNewAgent(given: Cluster): Cluster {
+  var cluster = given
+  cluster.cib.resources[0].type := "Other"
+  cluster.cib.nodes[0].permanent := set({ "standby": value("true", Some(true), None) }) + given.cib.nodes[0].permanent
+  return cluster
+}
+
+/// One change of the CIB moves the guest and replaces its agent. Only a stop and a start can apply the new agent.
+model MigrationNewAgent of Migration {
+  nodes members { Console { base: withNewAgent(migrating(sized(3))) } }
+  world {
+    operator Command(wish in { Replace }) at 1 <= 1
+  }
+  always changeApplied: forall o in room: o.guests == { 2 } implies o.starts == 2
+  sometimes live: forall o in room: o.guests == { 2 }
+  expect holds, distinct 174
+}
+
+/// The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
+/// scheduler reads first.
+fn guestClone(count: int): Cluster {
+  let cib = trial(take(["b", "a", "c"], count), true, [10_000])
+  let guest = cib.resources[0]
+  let meta = set({ "clone-max": value("1", None, None) with { score: Some(1) } })
+  let clone = guest with { name: "guests", sort: Clone, members: [1], meta: meta, operations: [] }
+  return migrating(sized(count) with { cib: cib with { resources: [clone, guest with { parent: Some(0) }] } })
+}
+
+/// The loss of a third node interrupts the migration of a clone instance. The migration continues on the new ring.
+model MigrationOfClone of Migration {
+  nodes members { Controller { initial: guestClone(3) } }
+  world {
+    gone after Dark
+    operator Command(wish in { Standby }) at 2 <= 1
+    operator Kill at 3 <= 1
+  }
+  fair weak deliver, restarts
+  fair strong timers
+  begins runs: (forall o in room: o.guests == { 2 }) and forall n in members: n.up and n.idle
+  always undisturbed: forall o in room: o.guests != {}
+  sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
+  always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
+  expect holds, distinct 4_196
+}
+
+/// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
+/// for an orphan, as Pacemaker's does, and restarts it.
+model MigrationOfCloneProbed of MigrationOfClone {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: guestClone(2) },
+    GuestAgent { room: 3 }
+  }
+  world {
+    gone after Dark
+    restarts
+    operator Kill at 1 <= 1
+  }
+  always undisturbed: true
+  within rings: forall o in room: o.highest <= 4
+  expect holds, distinct 18_195
+}

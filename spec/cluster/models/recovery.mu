@@ -1,0 +1,178 @@
+/// What agents are told of recoveries: a group of `base` and `service`, which needs it, under the real controller and policy engine.
+
+use policy/cib: ResourceEntry
+use policy/values: Value
+use cluster/outcomes: Job, Ending
+use cluster/recovery: Notice
+use cluster/controller: Cluster, Controller, Announce, Run, Ended, Settles, Ask
+use cluster/executor: Executor
+use cluster/replication: CibStore, Replicator
+use cluster/models/cibs: trial, set, value
+use cluster/models/world: RoomPort, Rooms, Gone
+
+/// Choices of the world: `base` dies; its next start fails; its failures are cleaned up; this node goes to standby.
+signal BaseDies
+signal BaseBreaks
+signal Forgive
+signal StepBack
+
+const threshold: int = 3
+
+/// Agents that remember what their last stop told them.
+machine GroupAgents {
+  config {
+    // Resources whose agents ask for settling stops.
+    settling: set<text> = {}
+  }
+  state {
+    active: set<text> = {}
+    told: map<text, Notice> = {}
+    /// They were told of a start here, and have heard nothing since.
+    expecting: set<text> = {}
+    broken: bool = false
+    deaths: int = 0
+  }
+  timer works(job: Job) = 100ms
+
+  on Run(job, notice) {
+    if job.task == "start" { expecting := expecting - { job.name } }
+    match notice {
+      None => ignore "it is no stop"
+      Some(n) => {
+        told[job.name] := n
+        expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }
+      }
+    }
+    if job.task == "monitor" {
+      end(job, if job.name in active then 0 else 7)
+    } else {
+      arm works(job)
+    }
+  }
+  on works(job) {
+    // Settling stops always fail here, since that must not matter.
+    let fails = job.task == "settle" or job.task == "start" and job.name == "base" and broken
+    if not fails {
+      active := if job.task == "start" then active + { job.name } else active - { job.name }
+    }
+    if job.task == "stop" and job.name in config.settling { emit Settles(job) }
+    end(job, if fails then 1 else 0)
+  }
+  routine end(job: Job, code: int) { emit Ended(job, ending: Ending(status: 0, code: code, at: 0)) }
+
+  on BaseDies {
+    when "base" in active else "it does not run"
+    active := active - { "base" }
+    deaths := deaths + 1
+  }
+  on BaseBreaks { broken := true }
+  on Forgive { emit Ask(id: 1, order: CleanUp(resource: "base")) }
+  on StepBack { emit Ask(id: 2, order: SetStandby(node: self, on: true)) }
+}
+
+stack GroupNode = RoomPort, CibStore, Replicator, Controller, Executor, GroupAgents
+
+monitor Announcements {
+  state {
+    /// Where an agent that asks for settling stops may get one.
+    owed: set<Node> = {}
+  }
+  on Settles at node { owed := owed + { node } }
+  on Run(job, notice) at node {
+    // R3
+    assert withinThreshold: match notice {
+      Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold
+      None => true
+    }
+    // R4
+    assert onStopsOnly: (notice != None) == (job.task in { "stop", "settle" })
+    // R5: no other agent gets a call more, and this one gets one for each time that it was let down.
+    assert onlyIfAsked: job.task != "settle" or job.name == "service" and node in owed
+    if job.name == "service" and job.task in { "settle", "start" } { owed := owed - { node } }
+  }
+  on Announce(word) at node {
+    // R5: the CIB does not hear of it, so it decides nothing.
+    assert changesNothing: match word {
+      Ran(job, _) => job.task != "settle"
+      _ => true
+    }
+  }
+}
+
+fn grouped(): Cluster {
+  let cib = trial(["a", "b"], false, [1_000])
+  let member: ResourceEntry = cib.resources[0] with { parent: Some(0) }
+  let tries: Value = value("3", None, None) with { score: Some(threshold), number: Some(threshold) }
+  let resources = [
+    member with { name: "group", sort: Group, parent: None, members: [1, 2], operations: [] },
+    member with { name: "base", meta: set({ "migration-threshold": tries }) },
+    member with { name: "service", operations: [] }
+  ]
+  return Cluster(source: "", cib: cib with { resources: resources }, hosts: { 1: 0, 2: 1 })
+}
+
+/// `base` dies until its node is ruled out. `service` never fails, and is told the same as `base`.
+model RecoveryCounts {
+  nodes members: 2 of GroupNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: grouped() } }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator BaseDies at { 1 } <= 3
+  }
+  monitors Announcements
+  begins runs: "service" in 1.active and forall n in members: n.steps == {}
+  always countsDown:
+    forall n in members: "base" in n.expecting implies n.told["base"].left == Some(threshold - n.deaths)
+  always inherited:
+    forall n in members:
+      n.deaths == 1 and "service" in n.expecting implies n.told["service"].left == Some(threshold - 1)
+  sometimes movesOn: "service" in 2.active and get(1.told, "service") == Some(Notice(planned: Elsewhere, left: Some(0)))
+  expect holds, distinct 286
+}
+
+/// A restart of `base` may fail too, and operators interfere. The agent of `service` asks for settling stops.
+model RecoverySettles {
+  nodes members: 2 of GroupNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: grouped() },
+    GroupAgents { settling: { "service" } }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator BaseDies at { 1 } <= 3
+    operator BaseBreaks at { 1 } <= 1
+    operator Forgive at { 1 } <= 1
+    operator StepBack at { 1 } <= 1
+    faults <= 3
+  }
+  monitors Announcements
+  begins runs: "service" in 1.active and forall n in members: n.steps == {}
+  fair weak deliver
+  fair strong timers
+  /// R1: at quiescence it does not wait for a start.
+  always notLeftWaiting:
+    forall n in members: n.steps == {} and not n.stale and n.running == {} implies "service" not in n.expecting
+  /// R2: an announced start is attempted or withdrawn.
+  leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
+  /// Once the group is banned from the node, the agent is notified, unless an operator makes the node eligible again.
+  leadsTo hearsOfGivingUp:
+    exists f in 1.own.failures: f.count >= threshold
+    ~> 1.own.failures == [] or "service" in keys(1.told) and 1.told["service"].planned != Local
+  sometimes movesOn: "service" in 2.active
+  expect holds, distinct 26_904
+}
+
+/// Without settling stops: `service` is stopped for a restart, the start of `base` fails, and no action is left to tell it.
+model RecoveryHole of RecoverySettles {
+  nodes members: 2 of GroupNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: grouped() } }
+  nodes room: 1 of Rooms
+  world {
+    operator BaseDies at { 1 } <= 1
+    operator Forgive at { 1 } <= 0
+    operator StepBack at { 1 } <= 0
+  }
+  expect violated notLeftWaiting in 32 steps
+}

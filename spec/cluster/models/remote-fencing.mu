@@ -1,0 +1,34 @@
+/// The fencing of a satellite that comes back too late.
+
+use cluster/properties: ActiveOnce, FencedIsOff
+use cluster/fencer: Shot
+use cluster/models/world: Dark, Carry, Ordered
+use cluster/models/remote: RemoteRules
+use cluster/models/remote-world: OnSatellite, Isolate, Reconnect
+
+monitor DeviceSuccess {
+  state {
+    reported: bool = false
+  }
+  on Shot(done) at node { reported := reported or done }
+}
+
+/// It reconnects while the device is at work, and is then switched off. The repeat of its fencing has no grace period.
+model RemoteFencedAgain of RemoteRules {
+  nodes members { RoomPort { slow: true } }
+  world {
+    gone after Dark
+    schedule {
+      run Isolate at 1
+      run Reconnect at 1
+    }
+  }
+  within tenures: forall m in members: m.serial <= 6
+  monitors ActiveOnce, FencedIsOff, OnSatellite, DeviceSuccess
+  // Timers fire only when nothing is in flight, so this says that the timer of the grace period is not needed.
+  always prompt:
+    (DeviceSuccess.reported and exists m in members: 1 in m.timed)
+      implies size(inFlight(Carry)) + size(inFlight(Ordered)) > 0
+  sometimes repeated: DeviceSuccess.reported and exists m in members: 1 in m.timed
+  expect holds, distinct 14_372
+}

@@ -1,0 +1,177 @@
+/// The controller's world with one satellite. Adoption is reduced to what `satellite` guarantees: the first member of a quorate ring
+/// connects, and the satellite takes no bond of an earlier ring than the last.
+
+use totem/types: Ring, Regular
+use votequorum/votequorum: QuorumChanged
+use satellite/satellite: Attached, Detached, Linked, Unlinked, Place
+use cluster/controller: Cluster, Controller, Run, Released
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer, Shoot
+use cluster/remote-executor: RemoteExecutor
+use cluster/remote-nodes: RemoteNodes, Prepare, Prepared
+use cluster/replication: Replicator
+use cluster/leases: Leases
+use policy/cib: Location
+use policy/scores: infinity
+use policy/values: Rule
+use cluster/properties: Activated, Deactivated, PoweredOff
+use cluster/models/cibs: set, trial, value
+use cluster/models/world: RoomPort, FragileDisk, Trials, Console, Here, Welcome, KillDaemon, Kill, Booted, Dark, Gone,
+  Twice
+
+const outpost: Node = 1
+const seats: map<Node, int> = { 1: 0, 3: 1, 4: 2, 5: 3 }
+
+/// The satellite is `a`, and so the first choice for `web`.
+fn withSatellite(members: int): Cluster {
+  var cib = trial(take(["a", "b", "c", "d"], members + 1), true, [])
+  cib.nodes[0].permanent := cib.nodes[0].permanent + set({ "#satellite": value("true", None, None) })
+  return Cluster(source: "", cib: cib, hosts: { n: h for n, h in seats where h <= members })
+}
+
+/// `web` is banned from the satellite.
+fn besideSatellite(members: int): Cluster {
+  var cluster = withSatellite(members)
+  let there: Rule = Attribute(name: "#satellite", test: Defined, than: value("", None, None), as: Text)
+  let ban = Location(name: "", resource: 0, role: 0, rule: there, score: -infinity, attribute: None, discovery: "")
+  cluster.cib.constraints := [Places(ban)]
+  return cluster
+}
+
+message Knock(ring: Ring)
+message Opened(ring: Ring)
+/// The satellite has started, or has seen its connection break.
+message Listening
+message Closed
+
+/// Faults at the satellite: its connection breaks; the same, and it stays out of reach; it is back in reach.
+signal Snap
+signal Isolate
+signal Reconnect
+
+machine Adopter {
+  state {
+    formed: Ring = Ring(rep: self, seq: 0)
+    chosen: bool = false
+    open: bool = false
+  }
+  on Regular(ring) { formed := ring }
+  on QuorumChanged(quorate, members) {
+    chosen := quorate and self == min(members)
+    if chosen and not open { send Knock(ring: formed) to outpost }
+    when open and not chosen else "it keeps what it has"
+    send Closed to outpost
+    close()
+  }
+  on Opened {
+    close()
+    open := chosen
+    if chosen { emit Linked(satellite: outpost) } else { send Closed to outpost }
+  }
+  on Listening {
+    close()
+    if chosen { send Knock(ring: formed) to outpost }
+  }
+  on Gone(peer) {
+    if peer == outpost { close() }
+  }
+  routine close() {
+    if open { emit Unlinked(satellite: outpost) }
+    open := false
+  }
+  on Prepare(satellite, tenure, directive, notice) {
+    emit Prepared(satellite, tenure: tenure, directive: directive, notice: notice, call: "")
+  }
+}
+
+machine Outpost {
+  config {
+    room: Node
+    members: set<Node>
+  }
+  durable {
+    latest: int = 0
+  }
+  state {
+    welcomed: bool = false
+    isolated: bool = false
+    parent: Node? = None
+  }
+  on start { send Here to config.room }
+  on Welcome(boots) {
+    welcomed := true
+    emit Booted(boots)
+    send Listening to config.members
+  }
+  on Knock(ring) from peer {
+    when welcomed and not isolated and ring.seq >= latest else "it is not reached, or has a later bond"
+    latest := ring.seq
+    parent := Some(peer)
+    send Opened(ring) to peer
+    emit Attached(parent: peer, bond: Place(ring: ring, index: 0, part: None))
+  }
+  on Closed from peer { detach(peer) }
+  on Gone(peer) { detach(peer) }
+  routine detach(peer: Node) {
+    when parent == Some(peer) else "an earlier parent"
+    parent := None
+    emit Detached
+  }
+  on Snap { snap() }
+  on Isolate {
+    isolated := true
+    snap()
+  }
+  routine snap() {
+    when parent != None else "it has no connection"
+    send Listening to parent ?? self
+    detach(parent ?? self)
+  }
+  on Reconnect {
+    when isolated else "it is in reach"
+    isolated := false
+    send Listening to config.members
+  }
+  on KillDaemon { end() }
+  on Kill { end() }
+  on Released { end() }
+  routine end() {
+    when welcomed else "for an earlier incarnation"
+    emit Dark
+  }
+}
+
+stack Adopting = RoomPort, Adopter, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, RemoteNodes, Controller,
+  Executor, Trials, Console
+stack Outposts = Outpost, RemoteExecutor, Executor, Trials
+
+/// What has happened to the satellite and its resource.
+monitor OnSatellite {
+  state {
+    running: bool = false
+    starts: 0..2 = 0
+    stopped: bool = false
+    shot: bool = false
+  }
+  on Run(job) at node {
+    when node == outpost else "it is a member"
+    assert startedOnce: job.task != "start" or not running
+    if job.task == "stop" { stopped := true }
+  }
+  on Activated at node {
+    when node == outpost else "it is a member"
+    running := true
+    starts := if starts == 0 then 1 else 2
+  }
+  on Deactivated at node {
+    if node == outpost { running := false }
+  }
+  on PoweredOff(machine) at node {
+    if machine == outpost { running := false }
+  }
+  on Shoot(node: target) at node {
+    if target == outpost { shot := true }
+  }
+  on Twice at node { assert oneAtATime: false }
+}

@@ -1,0 +1,126 @@
+/// A resource on a satellite, beside two members.
+
+use cluster/properties: ActiveOnce, FencedIsOff
+use cluster/remote-executor: Resign
+use cluster/steps: inFlight, taskOf
+use cluster/models/world: Rooms, Gone, Dark, Part, Kill, Command, Wish
+use cluster/models/remote-world: Adopting, Outposts, OnSatellite, Snap, Isolate, Reconnect, besideSatellite,
+  withSatellite
+
+model RemoteRules {
+  nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
+  nodes room: 1 of Rooms { outside: satellite }
+  nodes members: 2 of Adopting {
+    RoomPort { room: 2, quorum: 2 },
+    Controller { initial: withSatellite(2) },
+    Console { base: withSatellite(2) }
+  }
+  world {
+    links stream, notice Gone
+    timers early <= 0
+  }
+  monitors ActiveOnce, FencedIsOff, OnSatellite
+  begins runs: OnSatellite.running and forall m in members: m.up and m.Controller.idle
+  fair weak deliver, timers
+  always agreed:
+    forall a, b in members:
+      a.Controller.phase == Acting
+        and b.Controller.phase == Acting
+        and a.Controller.ring == b.Controller.ring
+        and a.replica.place == b.replica.place
+        and not a.Controller.held
+        and not b.Controller.held
+        implies a.replica == b.replica
+  always eventually recovers:
+    ActiveOnce.active != {} and forall m in members: m.up and m.Controller.quorate implies m.Controller.idle
+}
+
+/// Its parent dies, or is cut off and fenced.
+model RemoteOrphaned of RemoteRules {
+  nodes members: 3 { Controller { initial: withSatellite(3) }, Console { base: withSatellite(3) } }
+  world {
+    gone after Dark
+    operator Kill at 3 <= 1
+    operator Part(alone in { 3 }) at room <= 1
+    faults <= 1
+  }
+  always untouched: not OnSatellite.stopped and not OnSatellite.shot
+  sometimes adopted: exists m in members: m.id == 4 and m.open and m.Controller.idle
+  expect holds, distinct 2_996
+}
+
+/// It is out of reach, and may come back at any time.
+model RemoteLoss of RemoteRules {
+  world {
+    gone after Dark
+    operator Isolate at satellite <= 1
+    operator Reconnect at satellite <= 1
+  }
+  sometimes moves: exists m in members: m.Trials.active
+  expect holds, distinct 29_145
+}
+
+/// It is out of reach when a member dies, whose resource is banned from it.
+model RemoteUnrelated of RemoteRules {
+  nodes members: 3 { Controller { initial: besideSatellite(3) }, Console { base: besideSatellite(3) } }
+  world {
+    gone after Dark
+    operator Isolate at satellite <= 1
+    operator Kill at 3 <= 1
+  }
+  begins runs: 3.Trials.active and forall m in members: m.up and m.Controller.idle
+  always patient: 1 in 4.awaited implies 1 not in keys(4.Controller.fencing)
+  sometimes meanwhile:
+    4.Controller.unheard == { 1 }
+      and not 4.Controller.stale
+      and exists s in inFlight(4.Controller.steps): taskOf(s) == "start"
+  expect holds, distinct 43_276
+}
+
+/// Its connection breaks while new parameters restart the resource.
+model RemoteInFlight of RemoteRules {
+  world {
+    operator Command(wish in { Redefine }) at 3 <= 1
+    operator Snap at satellite <= 1
+  }
+  leadsTo restarted: 3.Console.acknowledged != {} ~> OnSatellite.starts == 2
+  always unfenced: not OnSatellite.shot
+  expect holds, distinct 4_910
+}
+
+/// It shuts down.
+model RemoteLeaves of RemoteRules {
+  world {
+    gone after Dark
+    operator Resign at satellite <= 1
+  }
+  always unfenced: not OnSatellite.shot
+  sometimes left: not 1.up and exists m in members: m.Trials.active
+  expect holds, distinct 224
+}
+
+/// It is fenced and boots, possibly before the device has answered.
+model RemoteReturns of RemoteRules {
+  nodes members { RoomPort { slow: true } }
+  world {
+    gone after Dark
+    restarts
+    operator Isolate at satellite <= 1
+  }
+  within tenures: forall m in members: m.serial <= 5
+  sometimes back: OnSatellite.starts == 2
+  expect holds, distinct 2_971
+}
+
+/// Its daemon is killed and restarts.
+model RemoteRestarts of RemoteRules {
+  world {
+    gone after Dark
+    restarts
+    operator Kill at satellite <= 1
+  }
+  within tenures: forall m in members: m.serial <= 3
+  sometimes found:
+    not OnSatellite.stopped and not OnSatellite.shot and forall m in members: m.serial == 3 and m.Controller.idle
+  expect holds, distinct 182_068
+}

@@ -1,0 +1,184 @@
+/// The abstract ring under the controller's models (`Room`), against EVS and votequorum on two nodes.
+
+use totem/types: Ring, Regular, SyncDone
+use totem/evs: Evs
+use totem/totempg: Totempg
+use totem/sync: Sync
+use votequorum/votequorum: Votequorum, QuorumChanged
+use cluster/controller: Announce, Announced
+use cluster/stacks: ControllerWords
+use cluster/models/world: RoomPort, Rooms, Gone, Part, Tear, Mend
+
+signal Utter
+
+/// A ring as the controller's side sees it: its members, its quorum, and whose words were delivered on it, in order.
+type Seen = { members: set<Node>, quorate: bool, heard: list<Node> }
+
+/// In the place of the controller, above either ring.
+machine Onlooker {
+  state {
+    ring: Ring = Ring(rep: self, seq: 0)
+    /// As of the last signal.
+    latest: Seen = Seen(members: {}, quorate: false, heard: [])
+    /// The same, but a new ring shows only once it is synchronised.
+    synced: Seen = Seen(members: {}, quorate: false, heard: [])
+    syncing: bool = false
+    uttered: bool = false
+    /// A word was delivered on a later ring than it was said on.
+    carried: bool = false
+    /// The latest ring has the members of the one before.
+    repeated: bool = false
+  }
+  on Utter {
+    when not uttered and not syncing and size(synced.members) == 2 else "one word, on a synchronised ring of both"
+    uttered := true
+    emit Announce(word: GoesOn(ring))
+  }
+  on Regular(members) {
+    syncing := true
+    repeated := members == latest.members
+    latest := latest with { members: members, heard: [] }
+  }
+  on QuorumChanged(quorate) { see(latest with { quorate: quorate }) }
+  on Announced(word, from) {
+    if word == GoesOn(ring) and not syncing {
+      see(latest with { heard: append(latest.heard, from) })
+    } else {
+      carried := true
+    }
+  }
+  on SyncDone(ring: done) {
+    ring := done
+    syncing := false
+    see(latest)
+  }
+  routine see(now: Seen) {
+    latest := now
+    if not syncing { synced := now }
+  }
+}
+
+stack OnRoom = RoomPort, Onlooker
+stack OnTotem = Evs, Totempg, Sync, Votequorum, ControllerWords, Onlooker
+
+fn whole(n: Onlooker): bool = n.synced.members == { 1, 2 } and not n.syncing
+
+// ---------------------------------------------------------------- the abstract ring
+
+model RoomBoots {
+  nodes members: 2 of OnRoom { RoomPort { room: 3, quorum: 2 } }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    operator Utter at members
+    operator Part(alone in { 1, 2 }) at room <= 1
+    operator Tear(alone in { 1, 2 }) at room <= 1
+    operator Mend at room <= 1
+    crashes <= 1
+  }
+}
+model RoomOfTwo of RoomBoots {
+  begins formed: forall n in members: whole(n)
+}
+
+// ---------------------------------------------------------------- what it covers
+
+/// From a synchronised ring of both nodes on: synchronised rings, their quorum, and the words that stay on their ring.
+model TotemOfTwo {
+  nodes members: 2 of OnTotem {
+    Evs { peers: members, seqnoUnchanged: 6, missCount: 1 },
+    Votequorum { votes: { n: 1 for n in members }, speaking: Synchronised }
+  }
+  world {
+    links stream
+    timers early <= 0
+  }
+  begins formed: forall n in members: whole(n)
+  within rings: forall n in members: n.heardSeq <= 17
+  within hops: forall n in members: n.myHop <= 24
+  refines room: RoomOfTwo {
+    1.synced as 1.synced,
+    2.synced as 2.synced,
+    1.Onlooker.ring == 2.Onlooker.ring as 1.Onlooker.ring == 2.Onlooker.ring
+  }
+}
+model TotemOrders of TotemOfTwo {
+  world {
+    operator Utter at members
+  }
+  sometimes both: forall n in members: n.synced.heard == [2, 1]
+  expect holds, distinct 1_336
+}
+model TotemCrashes of TotemOfTwo {
+  world {
+    operator Utter at members
+    crashes <= 1
+  }
+  sometimes alone: exists n in members: n.synced.members == { n.id }
+  expect holds, distinct 5_571
+}
+model TotemSplits of TotemOfTwo {
+  world {
+    schedule {
+      split { 1 }, { 2 }
+    }
+  }
+  sometimes apart: forall n in members: n.synced.members == { n.id }
+  expect holds, distinct 36_385
+}
+/// A word is under way when the network splits.
+model TotemTears of TotemOfTwo {
+  world {
+    operator Utter at members <= 1
+    schedule {
+      split { 1 }, { 2 }
+    }
+  }
+  within hops: forall n in members: n.myHop <= 18
+  sometimes torn: 1.synced.heard == [1] and 2.synced.members == { 2 }
+  expect holds, distinct 67_613
+}
+model TotemMerges of TotemOfTwo {
+  world {
+    schedule {
+      split { 1 }, { 2 }
+      heal
+    }
+  }
+  within hops: forall n in members: n.myHop <= 18
+  /// It heals before anybody has noticed, or once each has a ring of its own.
+  within late:
+    not healed
+      or (forall n in members: n.Evs.phase == Operational and n.Evs.ring.seq == 9)
+      or forall n in members: n.Onlooker.ring.seq > 9
+  sometimes again: forall n in members: whole(n) and n.Onlooker.ring.seq > 9
+  expect holds, distinct 113_981
+}
+
+// ---------------------------------------------------------------- what it leaves out
+
+/// Until a new ring is synchronised, a node has its members with the quorum of the old one. `Room` changes both at once.
+model TotemSynchronises of TotemOfTwo {
+  world { crashes <= 1 }
+  refines room: RoomOfTwo { 1.latest as 1.latest, 2.latest as 2.latest }
+  expect violated room in 11 steps
+}
+/// A word that still waits for the token is delivered on the next ring. `Room` drops it.
+model TotemCarries of TotemCrashes {
+  refines room: RoomOfTwo { 1.carried as 1.carried, 2.carried as 2.carried }
+  expect violated room in 18 steps
+}
+/// A lost token brings a new ring of the same members. `Room` forms one only when they change.
+model TotemRepeats of TotemCrashes {
+  refines room: RoomOfTwo { 1.repeated as 1.repeated, 2.repeated as 2.repeated }
+  expect violated room in 32 steps
+}
+/// Each node may start on a ring of its own. In `Room` a node that starts joins the others at once.
+model TotemBoots of TotemOfTwo {
+  nodes members { Evs { seqnoUnchanged: 0 } }
+  begins formed: true
+  within rings: forall n in members: n.heardSeq <= 5
+  within hops: forall n in members: n.myHop <= 10
+  refines room: RoomBoots { 1.synced as 1.synced, 2.synced as 2.synced }
+  expect violated room in 41 steps
+}

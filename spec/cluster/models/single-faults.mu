@@ -1,0 +1,182 @@
+/// The controller and the policy engine on three nodes, with one kind of fault at a time.
+
+use cluster/properties: ActiveOnce, FencedIsOff
+use cluster/progress: indexOf
+use cluster/steps: ready
+use cluster/models/cibs: cluster
+use cluster/models/world: Controlled, Rooms, ExecutorRules, Gone, Dark, Part, Mend, Die, Fail, Break, Command, Wish
+
+/// Three nodes, a resource that may run on each, and fencing.
+model ClusterRules {
+  nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(true, []) } }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+  }
+  monitors ActiveOnce, FencedIsOff, ExecutorRules
+  begins runs:
+    exists n in members:
+      n.Trials.active
+        and n.steps == {}
+        and forall m in members: m.up and m.Controller.phase == Acting and m.replica == n.replica
+  /// All who are at one place have the same CIB.
+  always agreed:
+    forall a, b in members:
+      a.Controller.phase == Acting
+        and b.Controller.phase == Acting
+        and a.Controller.ring == b.Controller.ring
+        and a.replica.place == b.replica.place
+        implies a.replica == b.replica
+  always indexed: forall n in members: n.index == indexOf(n.steps) and (n.stale or ready(n.steps) == [])
+  sometimes moves: exists n in members: n.id != 1 and n.Trials.active
+}
+
+/// One of them dies.
+model ClusterCrash of ClusterRules {
+  world { crashes <= 1 }
+  expect holds, distinct 100
+}
+
+/// One is cut off: the others fence it.
+model ClusterPart of ClusterRules {
+  world {
+    gone after Dark
+    operator Part(alone in { 1, 2, 3 }) at room <= 1
+  }
+  expect holds, distinct 533
+}
+
+/// It comes back before the others have fenced it, or while they do.
+model ClusterMend of ClusterPart {
+  world {
+    operator Part(alone in { 1 }) at room <= 1
+    operator Mend at room <= 1
+  }
+  expect holds, distinct 3_453
+}
+
+/// It starts anew after it was fenced.
+model ClusterReturn of ClusterPart {
+  world {
+    restarts
+    operator Part(alone in { 1 }) at room <= 1
+  }
+  within ring: forall o in room: o.highest <= 7
+  sometimes back:
+    exists n in members:
+      n.id == 1 and n.Controller.phase == Acting and n.Controller.members == { 1, 2, 3 } and n.Controller.ring.seq > 5
+  expect holds, distinct 1_030
+}
+
+/// It is back before the device has said that it was fenced.
+model ClusterReturnsFirst of ClusterReturn {
+  nodes members { RoomPort { slow: true } }
+  expect holds, distinct 1_128
+}
+
+/// The resource dies by itself, and is found out.
+model ClusterFails of ClusterRules {
+  nodes members { Controller { initial: cluster(true, [1_000, 2_000]) } }
+  world {
+    operator Die at members <= 1
+  }
+  sometimes moves: exists n in members: n.Trials.active and n.own.failures != []
+  expect holds, distinct 136
+}
+
+/// One is cut off while its resource is watched, in two ways: a stop does not wait for what may hang.
+model ClusterWatched of ClusterPart {
+  nodes members { Controller { initial: cluster(true, [1_000, 2_000]) } }
+  world {
+    operator Part(alone in { 1 }) at room <= 1
+  }
+  expect holds, distinct 715
+}
+
+/// A stop fails, or a start: its node is fenced, or another one runs it.
+model ClusterFailing of ClusterRules {
+  world {
+    gone after Dark
+    operator Part(alone in { 1 }) at room <= 1
+    operator Fail at members <= 1
+  }
+  expect holds, distinct 770
+}
+
+/// A grant that was acknowledged reaches every later quorate ring, also where nobody is fenced.
+model ClusterOrders {
+  nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(false, []) } }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator Part(alone in { 1 }) at room <= 1
+    operator Mend at room <= 1
+    operator Command(wish in { Grant }) at { 1, 3 } <= 1
+  }
+  begins runs:
+    exists n in members:
+      n.Trials.active
+        and n.steps == {}
+        and forall m in members: m.up and m.Controller.phase == Acting and m.replica == n.replica
+  always kept:
+    forall a, b in members:
+      Grant in a.acknowledged
+        and b.idle
+        and b.replica.cluster.cib.quorate
+        and b.Controller.ring.seq >= a.Controller.ring.seq
+        implies "shop" in keys(b.replica.cluster.cib.tickets)
+  sometimes grants: forall n in members: "shop" in keys(n.replica.cluster.cib.tickets)
+  expect holds, distinct 311_184
+}
+
+/// Who was away when the CIB changed hears of a failed start before it has that CIB.
+model ClusterCatchesUp {
+  nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(false, []) } }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator Part(alone in { 1 }) at room <= 1
+    operator Mend at room <= 1
+    operator Command(wish in { Lenient }) at { 2 } <= 1
+    operator Break at { 2 } <= 1
+  }
+  begins runs:
+    exists n in members:
+      n.Trials.active
+        and n.steps == {}
+        and forall m in members: m.up and m.Controller.phase == Acting and m.replica == n.replica
+  /// The CIB changes while they are apart, and nothing matters any more once all have it.
+  within apart:
+    no n in members:
+      n.replica.place.ring.seq == 6 and n.replica.place.index > 1
+        or n.id == 2
+          and n.Controller.ring.seq != 4
+          and (n.Controller.ring.seq == 6) == (n.replica.cluster.cib.settings == cluster(false, []).cib.settings)
+  always agreed:
+    forall a, b in members:
+      a.Controller.phase == Acting
+        and b.Controller.phase == Acting
+        and a.Controller.ring == b.Controller.ring
+        and a.replica.place == b.replica.place
+        implies a.replica == b.replica
+  expect holds, distinct 33_852
+}
+
+/// Whatever happened, in the end the resource runs.
+model ClusterRegains of ClusterReturn {
+  fair weak deliver, timers, restarts
+  always eventually serves: exists n in members: n.up and n.Trials.active
+  expect holds, distinct 1_030
+}
+
+/// Without fencing a node that is cut off still runs what another one starts.
+model ClusterUnfenced of ClusterPart {
+  nodes members { Controller { initial: cluster(false, []) } }
+  world {
+    gone after Dark
+  }
+  expect violated once in 17 steps
+}

@@ -1,0 +1,65 @@
+/// A site in which `web` needs the ticket `shop`, and `replica` its absence.
+
+use cluster/controller: Cluster, Controller, Run, Ended
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/replication: Replicator
+use cluster/outcomes: Job, Ending
+use policy/cib: Ticket
+use cluster/models/cibs: sized, ticketed
+use cluster/models/world: RoomPort, FragileDisk, Console, Rooms, Gone, Dark, Kill, Command, Wish
+
+fn withReplica(given: Cluster): Cluster {
+  var cib = ticketed(given, "stop").cib
+  let replica = Ticket(ticket: "shop", resource: size(cib.resources), role: 0, loss: "")
+  cib.resources := append(cib.resources, cib.resources[0] with { name: "replica" })
+  cib.constraints := append(cib.constraints, Unowned(replica))
+  return given with { cib: cib }
+}
+
+/// A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
+machine TwoAgents {
+  durable {
+    services: set<text> = {}
+  }
+  timer takes(job: Job) = 1s
+
+  on Run(job) {
+    if job.task == "start" { services := services + { job.name } }
+    if job.interval == 0 { arm takes(job) } else { finish(job) }
+  }
+  on takes(job) { finish(job) }
+  routine finish(job: Job) {
+    if job.task == "stop" { services := services - { job.name } }
+    let code = if job.task == "monitor" and job.name not in services then 7 else 0
+    emit Ended(job, ending: Ending(status: 0, code: code, at: 0))
+  }
+}
+
+stack ReplicaSite = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, TwoAgents,
+  Console
+
+/// The ticket comes and goes at any time, and the daemon restarts without it.
+model NotOwning {
+  nodes members: 1 of ReplicaSite { RoomPort { room: 2, quorum: 1 }, Controller { initial: withReplica(sized(1)) } }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    gone after Dark
+    restarts
+    operator Command(wish in { Grant, Lease, Revoke }) at { 1 } <= 2
+    operator Kill at { 1 } <= 1
+  }
+  fair weak deliver, restarts
+  fair strong timers
+  begins settled: 1.idle
+  within inTurn: size(1.pending) <= 1
+  always neverBoth: size(1.services) <= 1
+  always followsTicket: 1.up and 1.idle implies 1.services == { if 1.grants == {} then "replica" else "web" }
+  always eventually rests: 1.idle
+  sometimes owns: "web" in 1.services
+  expect holds, distinct 7_869
+}

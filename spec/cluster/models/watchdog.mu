@@ -1,0 +1,304 @@
+/// Node 1 has a watchdog, and the others count on it. Time is that of node 1's clock and device, taken to be as slow as drift allows,
+/// while the others' clocks are as fast.
+
+use totem/types: Ring, Regular, SyncDone
+use cluster/properties: PoweredOff, ResetInTime
+use cluster/controller: CibWord, Cluster, Report, Announce, Announced, Departing, Serving, Synchronized
+use cluster/fencer: AwaitReset, ResetOver, SelfFencing
+use cluster/outcomes: untouched
+use cluster/watchdog: Watchdog, WatchdogWitness, ArmWatchdog, WatchdogArmed, FeedWatchdog, DisarmWatchdog
+use cluster/models/cibs: set, trial, value
+
+signal NewView(ring: Ring, members: set<Node>)
+signal CastWord(payload: CibWord)
+signal GotWord(payload: CibWord, from: Node)
+
+/// Faults: a node notices no later membership change, and hears only itself; the daemon of node 1 stalls before its next write; it
+/// continues; it dies; another program feeds the device.
+signal Deafen
+signal Stall
+signal Proceed
+signal Perish
+signal Meddle
+/// A stop has failed on node 1, and no device can fence it.
+signal Condemn
+signal Depart(vacant: bool)
+signal Bitten
+
+fn withTimeout(all: set<Node>, ms: int): Cluster =
+  Cluster(
+    source: "",
+    cib: trial(
+      ["a"],
+      true,
+      []
+    ) with { resources: [], settings: set({ "stonith-watchdog-timeout": value("", None, Some(ms)) }) },
+    hosts: { n: 0 for n in all }
+  )
+
+/// In place of the ring, the controller and the fencer.
+machine WatchdogPeers {
+  config {
+    all: set<Node>
+    /// Votes for quorum.
+    quorum: int = 2
+    timeout: int = -1
+    /// In percent, of each clock.
+    drift: int = 4
+  }
+  state {
+    view: set<Node> = {}
+    seq: int = 0
+    proposals: list<int> = []
+    reported: set<Node> = {}
+    seen: map<Node, int> = {}
+    deaf: bool = false
+    believes: bool = false
+  }
+  on Deafen { deaf := true }
+
+  /// The world does not number its views, so the members agree on a number first.
+  on NewView(members) {
+    when not deaf else "it stays on its ring"
+    view := members
+    reported := {}
+    emit CastWord(payload: Ticks(now: seq + 1))
+  }
+  routine propose(number: int) {
+    proposals := append(proposals, number)
+    when size(proposals) == size(view) else "not all have proposed one"
+    seq := max(proposals)
+    proposals := []
+    install(Ring(rep: min(view), seq: seq), view)
+  }
+  routine install(ring: Ring, members: set<Node>) {
+    seen := seen + { n: ring.seq for n in members & { 1 } }
+    emit Regular(ring, members: members)
+    emit SyncDone(ring)
+    emit Synchronized(cluster: withTimeout(config.all, config.timeout), changed: {})
+    let report = Report(
+      quorate: true,
+      fresh: false,
+      departed: false,
+      since: 0,
+      panics: false,
+      now: 0,
+      own: untouched,
+      cleanups: {},
+      unprobed: {},
+      absences: {},
+      seen: seen - members
+    )
+    emit CastWord(payload: Brings(ring, report: report))
+  }
+  on Announce(word) { emit CastWord(payload: word) }
+  on GotWord(payload, from) {
+    when not deaf or from == self else "it is not of its ring"
+    match payload {
+      Ticks(number) => propose(number)
+      AwaitsReset(ring, node, time) => emit Announced(
+        word: AwaitsReset(ring, node: node, time: time * (100 - config.drift) div (100 + config.drift)),
+        from: from
+      )
+      _ => emit Announced(word: payload, from: from)
+    }
+    when payload is Brings(_, _) else "it is no report"
+    reported := reported + { from }
+    if reported == view { emit Serving(quorate: size(view) >= config.quorum) }
+  }
+
+  on SelfFencing(nodes) {
+    if 1 in nodes and self != 1 and self == max(view) { emit AwaitReset(node: 1) }
+  }
+  on Depart(vacant) { emit Departing(vacant) }
+  on Condemn { emit AwaitReset(node: 1) }
+  on ResetOver(done) { believes := done }
+}
+
+/// The device and Linux's driver.
+machine WatchdogChip {
+  config {
+    takes: duration
+    magicClose: bool = true
+  }
+  phases Writing, Stalling, Stalled, Closed
+  timer bite = config.takes
+  timer boot = 1s
+
+  on start { arm boot }
+  ignore boot because "it lets time pass where no watchdog is armed"
+
+  routine feed() {
+    if armed(bite) { arm bite }
+  }
+  on ArmWatchdog {
+    when phase == Writing else "the daemon does not run"
+    arm bite
+    emit WatchdogArmed
+  }
+  on FeedWatchdog {
+    if phase == Writing { feed() }
+    if phase == Stalling { become Stalled }
+  }
+  on DisarmWatchdog { cancel bite }
+  on Stall {
+    if phase == Writing { become Stalling }
+  }
+  on Proceed {
+    when phase == Stalled else "no write is waiting"
+    become Writing
+    feed()
+  }
+  on Perish {
+    become Closed
+    if config.magicClose { feed() } else { cancel bite }
+  }
+  on Meddle { feed() }
+  on bite {
+    emit PoweredOff(machine: self)
+    emit Bitten
+  }
+}
+
+stack SelfFencer = WatchdogPeers, Watchdog, WatchdogWitness, WatchdogChip
+stack ResetWitness = WatchdogPeers, WatchdogWitness
+
+model WatchdogRules {
+  nodes target: 1 of SelfFencer {
+    WatchdogPeers { all: nodes },
+    Watchdog { device: 2s, lease: 2s },
+    WatchdogChip { takes: 2s }
+  }
+  nodes others: 2 of ResetWitness { WatchdogPeers { all: nodes } }
+  world {
+    views NewView, CastWord, GotWord
+    clocks timed, tick 1s
+    partitions <= 1
+  }
+  monitors ResetInTime
+}
+
+/// Any node is cut off, and perhaps back in time.
+model WatchdogSplit of WatchdogRules {
+  world {
+    gone after Bitten
+  }
+  sometimes counted: exists n in others: n.believes
+  expect holds, distinct 116
+}
+
+/// A node that stays with the majority is not reset.
+model WatchdogSpares of WatchdogRules {
+  world {
+    partitions <= 0
+    schedule {
+      split { 1, 2 }, { 3 }
+      heal
+      crash 2
+    }
+  }
+  always spared: 1 in ResetInTime.served and 1.Watchdog.phase == Armed
+  expect holds, distinct 26
+}
+
+/// The latest possible reset: the daemon stalls before its last write, and dies just before the device would act.
+model WatchdogLate of WatchdogSplit {
+  nodes target { Watchdog { device: 5s }, WatchdogChip { takes: 5s } }
+  world {
+    partitions <= 0
+    schedule {
+      split { 1 }, { 2, 3 }
+    }
+    operator Stall at target <= 1
+    operator Proceed at target <= 1
+    operator Perish at target <= 1
+  }
+  expect holds, distinct 1_344
+}
+
+/// Node 2 changes sides, and node 3 does not notice.
+model WatchdogDeserted of WatchdogSplit {
+  world {
+    partitions <= 0
+    schedule {
+      split { 1 }, { 2, 3 }
+      split { 1, 2 }, { 3 }
+    }
+    operator Deafen at { 1, 3 } <= 1
+  }
+  within owing: forall t in target: not t.up or forall _, count in t.owed: count <= 3
+  expect holds, distinct 547
+}
+
+/// Node 1 shuts down, with or without its resources running, and node 3 may not hear of it.
+model WatchdogDeparts of WatchdogSplit {
+  world {
+    partitions <= 0
+    schedule {
+      split { 1, 2 }, { 3 }
+      split { 1 }, { 2, 3 }
+    }
+    operator Depart(vacant in { true, false }) at target <= 1
+  }
+  sometimes counted: true
+  sometimes disarms: forall t in target: t.up and t.leaving and t.Watchdog.phase == Disarmed
+  expect holds, distinct 227
+}
+model WatchdogDepartsAlone of WatchdogSplit {
+  world {
+    operator Depart(vacant in { true, false }) at target <= 1
+  }
+  expect holds, distinct 540
+}
+
+model WatchdogCondemned of WatchdogSplit {
+  world {
+    partitions <= 0
+    operator Condemn at target <= 1
+  }
+  fair weak timers
+  leadsTo fenced: forall t in target: t.up and t.Watchdog.phase == Doomed ~> exists n in others: n.believes
+  expect holds, distinct 31
+}
+
+/// Every partition has quorum, as after `muster quorum --expected 1`.
+model WatchdogForcedQuorum of WatchdogSplit {
+  nodes target { WatchdogPeers { quorum: 1 } }
+  nodes others { WatchdogPeers { quorum: 1 } }
+  expect holds, distinct 116
+}
+
+/// With `two_node`, and with too short a `stonith-watchdog-timeout`, no node is reset or counted on.
+model WatchdogPair of WatchdogRules {
+  nodes target { WatchdogPeers { quorum: 1 } }
+  nodes others: 1 { WatchdogPeers { quorum: 1 } }
+  always unused: 1.Watchdog.phase == Disarmed and no n in others: n.believes
+  expect holds, distinct 9
+}
+model WatchdogUnfit of WatchdogPair {
+  nodes target { WatchdogPeers { timeout: 8_000 } }
+  nodes others: 2 { WatchdogPeers { timeout: 8_000 } }
+  expect holds, distinct 15
+}
+
+// ---------------------------------------------------------------- without one of the assumptions
+
+model WatchdogDrifting of WatchdogLate {
+  nodes others { WatchdogPeers { drift: 10 } }
+  expect violated wasReset
+}
+model WatchdogSlowDevice of WatchdogSplit {
+  nodes target { WatchdogChip { takes: 10s } }
+  expect violated wasReset
+}
+model WatchdogStopsOnClose of WatchdogLate {
+  nodes target { WatchdogChip { magicClose: false } }
+  expect violated wasReset
+}
+/// A restarted daemon that opened the device would be such a program.
+model WatchdogFedByAnother of WatchdogLate {
+  world {
+    operator Meddle at target <= 1
+  }
+  expect violated wasReset
+}

@@ -1,0 +1,112 @@
+/// What recorded runs of nodes with resources are judged by: whole nodes, too many states to explore.
+
+use cluster/stacks: CorosyncController, CorosyncRemote, CorosyncWhole
+use satellite/stacks: CorosyncSatellite
+use cluster/controller: Cluster
+use cluster/migration: migratable
+use cluster/outcomes: Own, runs
+use policy/cib: Cib, Outcome
+use cluster/models/cibs: cluster
+use cluster/properties: ChangesKept
+use cluster/models/evidence: RecordedActivity, RecordedFencing
+use votequorum/properties: QuorumOfItsRing
+use totem/models/evs: RingIds
+use satellite/models/satellite: Bonds, Forwarded
+
+/// What runs on a node, by what it knows of itself, and may run only once. The source of a live migration is stopped after the
+/// target has taken over, so only `RecordedActivity` checks a resource that can migrate.
+fn alone(own: Own, cib: Cib): set<text> =
+  { h.name for h in own.histories where runs(h.outcomes) and not isPrecaution(h.outcomes) and isSingle(h.name, cib) }
+    - migratable(cib)
+/// A stop after a failed probe: nothing has shown that the resource runs there.
+fn isPrecaution(outcomes: list<Outcome>): bool =
+  (exists o in outcomes: o.latest and o.task == "monitor" and o.interval == 0)
+    and exists o in outcomes: o.task == "stop" and o.status == -1
+fn isSingle(name: text, cib: Cib): bool =
+  exists r in cib.resources:
+    r.name == name
+      and r.class != "stonith"
+      and match r.parent {
+        None => true
+        Some(p) => cib.resources[p].sort == Group and cib.resources[p].parent == None
+      }
+
+/// Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
+fn isGone(cluster: Cluster, node: Node): bool = match get(cluster.hosts, node) {
+  None => false
+  Some(h) => match cluster.cib.nodes[h].peer {
+    None => false
+    Some(p) => p.online <= 0 and p.expected == Some("down")
+  }
+}
+
+model Resources3 {
+  nodes members: 3 of CorosyncController {
+    Evs { peers: members },
+    Votequorum { votes: { n: 1 for n in members }, speaking: Synchronised },
+    Controller { initial: cluster(true, [1_000, 2_000]) }
+  }
+  world {
+    links datagram
+    crashes <= 1
+  }
+  monitors RingIds, QuorumOfItsRing, RecordedActivity, RecordedFencing, ChangesKept
+  /// What may run once runs on one node, and elsewhere only once that one is fenced.
+  always runsOnce:
+    no a, b in members:
+      a.up
+        and b.up
+        and a.id != b.id
+        and alone(a.own, a.replica.cluster.cib) meets alone(b.own, b.replica.cluster.cib)
+        and not isGone(b.replica.cluster, a.id)
+        and not isGone(a.replica.cluster, b.id)
+  /// At one place of the order all have the same CIB.
+  always agreed:
+    forall a, b in members:
+      a.up
+        and b.up
+        and a.Controller.phase == Acting
+        and b.Controller.phase == Acting
+        and a.Controller.ring == b.Controller.ring
+        and a.replica.place == b.replica.place
+        and a.replica.cluster.cib.quorate
+        implies a.replica == b.replica
+}
+
+/// With satellites, too.
+model ResourcesBeyond of Resources3 {
+  nodes members: 3 of CorosyncWhole {
+    Evs { peers: members },
+    Votequorum { votes: { n: 1 for n in members }, speaking: Synchronised },
+    Parent { satellites: { 4: [1], 5: [2] } },
+    Controller { initial: cluster(true, [1_000, 2_000]) }
+  }
+  nodes satellites: 2 of CorosyncSatellite { Cpg { enabled: true } }
+  monitors RingIds, QuorumOfItsRing, RecordedActivity, RecordedFencing, ChangesKept, Bonds, Forwarded
+  /// A satellite without a parent is not quorate.
+  always isolated: forall s in satellites: s.id in keys(Forwarded.quorate) implies s.Satellite.phase == Bound
+}
+
+/// With satellites that run resources.
+model ResourcesRemote of ResourcesBeyond {
+  nodes members: 3
+  nodes satellites: 2 of CorosyncRemote { Cpg { enabled: true } }
+  /// A satellite's report changes the status between two places.
+  always agreed:
+    forall a, b in members:
+      a.up
+        and b.up
+        and a.Controller.phase == Acting
+        and b.Controller.phase == Acting
+        and a.Controller.ring == b.Controller.ring
+        and a.replica.place == b.replica.place
+        and a.replica.cluster.cib.quorate
+        and not (a.Controller.held or b.Controller.held)
+        implies a.replica == b.replica
+}
+
+/// With both kinds.
+model ResourcesMixed of ResourcesRemote {
+  nodes satellites: 1
+  nodes others: 1 of CorosyncSatellite { Cpg { enabled: true } }
+}

@@ -1,0 +1,78 @@
+/// Faults in the handling of transient node attributes, and of live migration.
+
+use cluster/controller: Controller
+use cluster/attributes: Attributes
+use cluster/models/attributes: AttributeDampened, ScoreFenced, ScoreNotified, ScoreRestart
+use cluster/models/migration: MigrationNewAgent, MigrationOfClone, MigrationOfCloneProbed, MigrationSourceLost,
+  MigrationUnseen
+
+/// A peer's request is repeated on the next ring, and reaches the next incarnation.
+mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
+  change `update.node == from or get(incarnations, update.node) == Some(since)` to `true`
+  caught by freshScore
+}
+
+/// Members keep what they knew of a node, as attrd's peers do.
+mutant ScoreOutlivesRestart of Attributes on ScoreRestart {
+  change `if n in void then {} else s.attributes` to `if n in void then {} else (get(table, n) ?? {}) + s.attributes`
+  caught by agreed
+}
+
+/// A node stores its attributes.
+mutant ScoreOnDisk of Attributes on ScoreRestart {
+  change `table: map<Node` to `} durable { table: map<Node`
+  change `NodeAttribute>> = { self: {} }` to `NodeAttribute>> = { self: {} } } state {`
+  caught by freshScore
+}
+
+mutant ScoreOutlivesFencing of Attributes on ScoreFenced {
+  change `if n in void then {} else s.attributes` to `s.attributes`
+  caught by voided
+}
+
+/// The timer fired during a membership change.
+mutant DampeningNotResumed of Attributes on AttributeDampened {
+  change `for name, attribute in attributes { dampen(name, attribute) }` to ``
+  caught by written
+}
+
+mutant PrivateIsWritten of Attributes on AttributeDampened {
+  change `Some(a) where not a.private` to `Some(a)`
+  caught by private
+}
+
+mutant AbortDropsNotifications of Controller on ScoreNotified {
+  change `if stale { windDown() }` to ``
+  caught by toldOfStart
+}
+
+/// The guest has arrived on a node whose history says that it is stopped.
+mutant MigrationTargetTrusted of Controller on MigrationSourceLost {
+  change `doubted := doubts` to `doubted := {}`
+  caught by once
+}
+
+/// Only the source had begun the migration when the ring broke.
+mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
+  change `doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)` to ``
+  caught by once
+}
+
+/// Every resource that allows it is migrated, although it runs with an agent that the CIB no longer has.
+mutant MigratesWithOldAgent of Controller on MigrationNewAgent {
+  change `withSafeMigrations(asLastHeard(cluster.cib, away))` to `asLastHeard(cluster.cib, away)`
+  caught by changeApplied
+}
+
+/// The target of a partial migration is probed again like any other node.
+mutant ProbesMigrationTarget of Controller on MigrationOfClone {
+  change `work, doubted)` to `work with { resources: [r with { place: None }
+    for r in transition.work.resources] }, doubted)`
+  caught by undisturbed
+}
+
+/// The transition waits for the result of a monitor that a stop has cancelled.
+mutant WaitsForCancelledMonitor of Controller on MigrationOfCloneProbed {
+  change `when cancelsMonitors(job) and` to `when false and`
+  caught by recovers
+}

@@ -1,0 +1,301 @@
+/// Faults of the controller and the machines beside it.
+
+use cluster/controller: Controller
+use cluster/stacks: ControllerWords
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/replication: Replicator
+use cluster/models/edits: TwoWriters
+use cluster/models/fragmentation: WordsInParts
+use cluster/models/fencer: FencerLevels, FencersOverlap
+use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
+use cluster/models/combined-faults: PairChanges, FrozenProbe, LeaseUnprobed, StartupOrphan, CleanupInFlight,
+  PairPrimaryRestarts, PairOrphan, ChangeInFlight, ChangeCorrects, ChangeDemotes, PairFaults, PairWindow, PairRejoins,
+  PairRevokes, ClusterDisabledDevice, ClusterSplitLevel, ClusterTornChange, ClusterLostDisk, PairStandby,
+  ClusterRestartsAll, PairMaintenance, ClusterShutdown, ClusterOneFencer, PairFailingNotify, PairLease,
+  LeaseBesideStuck, GrantAfterReboot
+
+// ---------------------------------------------------------------- replication
+
+/// The first member's CIB goes on, whichever is newest.
+mutant FirstCibGoesOn of Replicator on PairChanges {
+  change `self == newest()` to `self == min(replicas)`
+  caught by neverReverted
+}
+
+/// Of two halves that were both quorate the higher node id wins, whatever was changed.
+mutant HigherIdWins of Replicator on PairChanges {
+  change `self == newest()` to `self == max(replicas)`
+  caught by neverReverted
+}
+
+/// A quorate ring raises the revision without a change, so a stale node and a blank one outrank the node that has it.
+mutant QuorumRaisesRevision of Replicator on ClusterLostDisk {
+  change `revision: revision(), served: served` to `revision: Revision(
+    ring: if served then synced else revision().ring, epoch: 1 + revision().epoch), served: served`
+  caught by neverReverted
+}
+
+/// A change is acknowledged as soon as the node that took it has it.
+mutant AcknowledgesAlone of Replicator on ClusterTornChange {
+  change `if not allowed { answer(id, false) }` to `answer(id, allowed)`
+  caught by neverMissed
+}
+
+/// The loser of a conflict is overwritten.
+mutant DropsTheLoser of Replicator on PairChanges {
+  change `not descends(given.lineage, revision())` to `false`
+  caught by loserKept
+}
+
+/// An edit is applied to whatever revision there is.
+mutant IgnoresBase of Replicator on TwoWriters {
+  change `if isCurrent(edit.base)` to `if true`
+  caught by oneWinner
+}
+
+/// An edit that is repeated on the next ring is called stale, although its first copy took effect.
+mutant ForgetsReceipts of Replicator on TwoWriters {
+  change `if tookEffect(before.edits, origin, edit)` to `if false`
+  caught by staleHadNoEffect
+}
+
+/// Standby is not stored.
+mutant StandbyEndsAtRestart of Replicator on PairStandby {
+  change `loaded := [s.current]` to `loaded := [s.current with { standby: {} }]`
+  caught by staysInStandby
+}
+
+// ---------------------------------------------------------------- status and transitions
+
+/// Whoever is not heard is taken for dead.
+mutant TakesSilenceForDeath of Controller on ClusterPart {
+  change `absenceOf(cib.nodes[h],` to `absenceOf(down(cib.nodes[h]),`
+  caught by once
+}
+
+/// A cluster that starts takes absent nodes for cleanly shut down.
+mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
+  change `asOf := seen` to `asOf := seen
+    cib.nodes := [if node.peer == None then down(node) else node for node in cib.nodes]`
+  caught by once
+}
+
+/// A node that shuts down is taken to run nothing, also in maintenance mode.
+mutant ForgetsUnmanaged of Controller on PairMaintenance {
+  change `departed(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
+  caught by once
+}
+
+/// A node that is lost in the middle of its shutdown is not fenced.
+mutant TrustsHalfShutdown of Controller on PairFaults {
+  change `absenceOf(cib.nodes[h],` to `absenceOf(
+    if cib.nodes[h].transient != [] then down(cib.nodes[h]) else cib.nodes[h],`
+  caught by once
+}
+
+/// A node that once left cleanly stays clean for a member that missed the end of its return.
+mutant TrustsOldShutdown of Controller on PairRejoins {
+  change `seen := seen + { n: ring.seq for n in members }` to ``
+  caught by noRival
+}
+
+/// A shutdown is given up after two minutes, in the middle of a stop.
+mutant ExitsInMidStop of Controller on ClusterShutdown {
+  change `arm escalation for patience()
+      }
+    }
+  }
+  on escalation {
+    if phase == Acting and underWay() {
+      arm escalation` to `arm escalation for 2min } } }
+  on escalation { if phase == Acting and underWay() { emit Released`
+  caught by notFenced
+}
+
+/// A failed notification aborts the transition, and the next one has it again.
+mutant RepeatsFailedNotify of Controller on PairFailingNotify {
+  change `job.task != "notify"` to `true`
+  caught by transitionsEnd
+}
+
+/// The result of an action in flight erases that the parameters have changed.
+mutant ResultErasesChange of Controller on ChangeInFlight {
+  change `after(known(h), job, ending)` to `after(
+    if job.task in { "start", "promote" } then unwatched(known(h), job) else known(h), job, ending)`
+  caught by takesEffect
+}
+
+/// The reload that a demotion has cancelled is not made up for.
+mutant DemotionDropsReload of Controller on ChangeDemotes {
+  change `job.task == "demote" and instance in reloadable[node]` to `false`
+  caught by takesEffect
+}
+
+/// A promotion does not wait for the probes on other nodes.
+mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
+  change `promotingAfterProbes(canonicalSteps(transition))` to `canonicalSteps(transition)`
+  caught by once
+}
+
+/// A daemon knows nothing of what the last one left active.
+mutant ForgetsOrphans of Controller on PairOrphan {
+  change `inherited := probes` to `inherited := {}`
+  caught by noOrphan
+}
+
+/// No transition follows the one that clears the failures of corrected parameters.
+mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
+  change `if forgiven(known(h), name) != known(h) { partial := true }` to ``
+  caught by takesEffect
+}
+
+/// A cleanup erases the history at once, and with it that the resource has yet to be restarted or stopped.
+mutant CleanupErasesChange of Controller on CleanupInFlight {
+  change `hosts & nodes { learn(h, forgiven(` to `hosts & nodes { learn(h, forgotten(`
+  caught by takesEffect
+}
+
+/// Only a new ring looks for what was removed before its probe.
+mutant ForgetsStartupOrphans of Controller on StartupOrphan {
+  change `unprobed: keys(inherited), absences: absences, seen: seen - members)` to `unprobed: {},
+    absences: absences, seen: seen - members) inherited := {}`
+  caught by noOrphan
+}
+
+/// A frozen partition recovers a resource whose probe has failed.
+mutant RecoversFailedProbe of Controller on FrozenProbe {
+  change `withoutDoubtfulStarts(all, transition.work)` to `all`
+  caught by withQuorum
+}
+
+/// What waits for a window is taken up only when nothing else is in flight.
+mutant LeavesWindowEmpty of Controller on PairWindow {
+  change `for h in keys(backlog) { refill(h) }` to ``
+  caught by windowFilled
+}
+
+/// Two monitors of one resource run at once.
+mutant WatchesTwice of Executor on ClusterWatched {
+  change `exists j in beside(running, job): not gives(j, job)` to `false`
+  caught by oneAtATime
+}
+
+/// One partition acts as if it had quorum.
+mutant ActsWithoutQuorum of Controller on ClusterPart {
+  change `replica.cluster.cib.quorate := quorum()` to `replica.cluster.cib.quorate := true`
+  caught by withQuorum
+}
+
+/// A member that missed a change goes on with its old CIB.
+mutant JudgesByOldCib of Controller on ClusterCatchesUp {
+  change `configure(cluster, changed) if satellitesOf` to `if satellitesOf`
+  caught by agreed
+}
+
+// ---------------------------------------------------------------- fencing
+
+/// A device that could not fence is believed all the same.
+mutant BelievesEveryDevice of Fencer on ClusterPart {
+  change `done or not attempt.calls[0].required` to `true`
+  caught by reallyOff
+}
+
+/// A device without a host list counts for every node.
+mutant NeverAsksForList of Fencer on ClusterPart {
+  change `queriesOf(l) +` to ``
+  caught by reallyOff
+}
+
+/// Disabled and banned devices are called.
+mutant CallsBarredDevice of Fencer on ClusterDisabledDevice {
+  change `c.device in request.barred` to `false`
+  caught by reallyOff
+}
+
+/// One node has to reach all devices of a level.
+mutant OneFencerPerLevel of Fencer on ClusterSplitLevel {
+  change `c not in attempt.request.succeeded` to `true`
+  caught by recovers
+}
+
+/// Only the first member tries to fence.
+mutant OnlyFirstFences of FenceScheduler on ClusterOneFencer {
+  change `if rest == []` to `if true`
+  caught by recovers
+}
+
+/// A node that was fenced, came back and is lost again is taken for dead, since the device said it late.
+mutant BelievesLateNews of Fencer on FencerLevels {
+  change `heard { attempts[node].void := true` to `heard { attempts[node].void := false`
+  caught by reallyFenced
+}
+
+/// A node that rebooted and rejoined is taken for one that the device has not reached yet.
+mutant MissesTheReboot of Fencer on FencerLevels {
+  change `attempts[node].revivable and not restarted` to `attempts[node].revivable`
+  caught by reallyFenced
+}
+
+/// One of two power supplies is taken for its whole level.
+mutant StopsAtFirstDevice of Fencer on FencerLevels {
+  change `{ call(node, rest) }` to `{ call(node, [c for c in rest where not c.required]) }`
+  caught by reallyFenced
+}
+
+/// A void attempt switches on the supplies that it has switched off, while another node is fencing the same target.
+mutant RestoresPowerEarly of Fencer on FencersOverlap {
+  change `{ abandon(node) }` to `{ call(node, [c for c in rest where not c.required]) }`
+  caught by reallyOff
+}
+
+// ---------------------------------------------------------------- tickets
+
+/// A grant lasts until the ticket process takes it back.
+mutant GrantNeverExpires of Leases on PairLease {
+  change `grant(ticket, standby, true)` to `grant(ticket, standby, false)`
+  caught by stops
+}
+
+/// Only the node that took the lease times it.
+mutant OneNodeTimesLease of Leases on PairLease {
+  change `grant(ticket, standby, true)` to `grant(ticket, standby, from == self)`
+  caught by stops
+}
+
+/// A revocation counts before the resources have stopped.
+mutant VacantAtOnce of Controller on PairRevokes {
+  change `not partial and vacated(transition.work, all, ticket)` to `true`
+  caught by vacantMeansStopped
+}
+
+/// Grants are restored from disk.
+mutant RestoresGrant of Leases on GrantAfterReboot {
+  change `}
+  state {
+    held: map<text, Grant> = {}` to `held: map<text, Grant> = {} } state {`
+  caught by notRestored
+}
+
+/// The stop for a lost ticket waits for all other actions.
+mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
+  change `or overdue(replica.cluster.cib)` to ``
+  caught by stops
+}
+
+/// Only what is known to be active makes a lost ticket urgent.
+mutant UnknownMeansStopped of Controller on LeaseUnprobed {
+  change `overdue(replica.cluster.cib)` to `overdue(replica.cluster.cib with {
+    nodes: [n for n in replica.cluster.cib.nodes where ownOf(n).histories != []] })`
+  caught by stops
+}
+
+// ---------------------------------------------------------------- words in parts
+
+/// The beginning of one word is joined to the end of another.
+mutant JoinsAcrossRings of ControllerWords on WordsInParts {
+  change `on Regular { begun := {} }` to `on Regular { begun := begun }`
+  caught by neverMixed
+}

@@ -1,0 +1,29 @@
+/// Faults in what agents are told of recoveries.
+
+use cluster/controller: Controller
+use cluster/executor: Executor
+use cluster/models/recovery: RecoveryCounts, RecoverySettles
+
+/// A monitor that fails again before the stop uses up another recovery.
+mutant CountsEveryRun of Controller on RecoveryCounts {
+  change `isNews(own, job, ending)` to `isNews(own, job, ending) or failed(job, ending)`
+  caught by countsDown
+}
+
+/// The stop that announces a start ends the promise.
+mutant DropsThePromise of Executor on RecoverySettles {
+  change `job.task == "stop" and not promises(job)` to `job.task == "stop"`
+  caught by notLeftWaiting
+}
+
+/// Every later transition has another settling stop.
+mutant SettlesAgain of Executor on RecoverySettles {
+  change `promised := promised - { stop }` to ``
+  caught by onlyIfAsked
+}
+
+/// A settling stop is recorded, and its failure counts.
+mutant RecordsSettling of Executor on RecoverySettles {
+  change `job.task != "settle"` to `true`
+  caught by changesNothing
+}

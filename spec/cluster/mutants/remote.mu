@@ -1,0 +1,62 @@
+/// Faults in running resources on satellites.
+
+use cluster/controller: Controller
+use cluster/fencer: Fencer
+use cluster/remote-executor: RemoteExecutor
+use cluster/models/remote-fencing: RemoteFencedAgain
+use cluster/remote-nodes: RemoteNodes
+use cluster/models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned, RemoteReturns, RemoteUnrelated
+
+/// A satellite is fenced because its parent has died.
+mutant RemoteWithoutGrace of RemoteNodes on RemoteOrphaned {
+  change `overdue := agreed` to `overdue := if agreed == None then None else Some(satellites)`
+  caught by untouched
+}
+
+/// A satellite that is out of reach passes for stopped.
+mutant RemoteLostIsDown of Controller on RemoteLoss {
+  change `absent(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
+  caught by once
+}
+
+/// A transition that goes on without a satellite fences it within its grace period.
+mutant RemoteFencedInGrace of Controller on RemoteUnrelated {
+  change `asLastHeard(cluster.cib, away)` to `cluster.cib`
+  caught by patient
+}
+
+/// The transition waits for a result that a broken connection has lost.
+mutant RemoteActionLost of Controller on RemoteInFlight {
+  change `if hostOf(steps[min(ids)]) == Some(h) { finish(ids) }` to ``
+  caught by recovers
+}
+
+/// The report lacks the actions in flight, so they are sent again.
+mutant RemoteActionTwice of RemoteExecutor on RemoteInFlight {
+  change `own := begun(own, job)` to ``
+  caught by startedOnce
+}
+
+/// New parameters are forgotten with the next report.
+mutant RemoteKeepsParameters of RemoteExecutor on RemoteInFlight {
+  change `own := outdated(own, changed)` to ``
+  caught by restarted
+}
+
+/// The answer of a slow device counts, although the satellite has booted and runs the resource again.
+mutant RemoteFencedLate of Fencer on RemoteReturns {
+  change `on Reappeared(node) { when node in keys(attempts)` to `on Reappeared(node) { when false`
+  caught by once
+}
+
+/// A satellite exits without stopping its resources.
+mutant RemoteLeavesAtOnce of RemoteExecutor on RemoteLeaves {
+  change `render(ShutdownWanted)` to `leave()`
+  caught by unfenced
+}
+
+/// A satellite that was switched off after it had reconnected gets another grace period.
+mutant GrantsSecondGrace of RemoteNodes on RemoteFencedAgain {
+  change `switchedOff := switchedOff + { node }` to ``
+  caught by prompt
+}

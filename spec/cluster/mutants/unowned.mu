@@ -1,0 +1,16 @@
+/// Faults in the dependence on not owning a ticket.
+
+use cluster/controller: Controller
+use cluster/models/unowned: NotOwning
+
+/// A restarted daemon starts the replica before it has found the service active.
+mutant ReplicaBeforeProbe of Controller on NotOwning {
+  change `afterOpposites(probing, cib)` to `probing`
+  caught by neverBoth
+}
+
+/// No transition follows the stop of the replica.
+mutant HandoverStalls of Controller on NotOwning {
+  change `handsOver(transition.work, steps)` to `false`
+  caught by followsTicket
+}

@@ -1,0 +1,190 @@
+/// What a cluster guarantees, in terms of what happens on its machines rather than what its nodes believe. Models, the simulation and
+/// `muster conform` check this text. Whoever plays the machines emits the signals.
+///
+/// Assumptions:
+///
+/// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
+/// - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
+///   operator confirms the fencing of a node only if it is off.
+/// - While a node reboots a target through several devices, at most one other node is in the middle of doing so, once.
+/// - Watchdogs work as `cluster/watchdog` assumes.
+/// - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
+///   involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
+///   their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
+///   daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
+/// - A ticket process may lose its state folder, but is not given an old copy of it. A site whose member floats has fencing.
+/// - An acknowledged change survives while one disk that stored it does.
+
+use totem/types: Ring
+use cluster/revisions: Revision
+use cluster/fencer: Shoot, FencingOver, AwaitReset, ResetOver, selfReset
+use cluster/controller: Departing, Serving
+
+// ---------------------------------------------------------------- 1. Active and promoted no more often than configured
+
+/// A promoted instance has both roles of its resource. With two sites, resources have one name only if they depend on one ticket.
+type Role = { resource: text, promoted: bool }
+type Activity = map<Role, set<Node>>
+
+/// At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`.
+signal Activated(role: Role, most: int)
+signal Deactivated(role: Role)
+/// The machine loses its power or is isolated; it boots. A daemon that dies is neither.
+signal PoweredOff(machine: Node)
+signal PoweredOn(machine: Node)
+
+fn placesOf(active: Activity, role: Role): set<Node> = get(active, role) ?? {}
+fn activated(active: Activity, role: Role, machine: Node): Activity =
+  active + { role: placesOf(active, role) + { machine } }
+fn deactivated(active: Activity, roles: set<Role>, machine: Node): Activity =
+  active - roles + { r: nodes - { machine } for r, nodes in active & roles where nodes != { machine } }
+
+fn withinLimit(active: Activity, role: Role, most: int): bool = size(placesOf(active, role)) <= most
+
+monitor ActiveOnce {
+  state {
+    active: Activity = {}
+  }
+  on Activated(role, most) at node {
+    active := activated(active, role, node)
+    assert once: withinLimit(active, role, most)
+  }
+  on Deactivated(role) at node {
+    active := deactivated(active, { role, role with { promoted: true } }, node)
+  }
+  on PoweredOff(machine) at node { active := deactivated(active, keys(active), machine) }
+  on Quiescent(runnable, idle) at node { assert recovers: recovered(active, runnable, idle) }
+}
+
+// ---------------------------------------------------------------- 2. No acknowledged change is reverted
+
+/// From the nodes of one cluster: a change is stored; the operator is told that it is done; a new ring replaces the stored
+/// configuration, whose text is `preserved` if it stays on disk and any conflict is reported; a quorate ring acts on a configuration.
+signal Revised(revision: Revision, parent: Revision)
+signal Acknowledged(revision: Revision)
+signal Superseded(old: Revision, new: Revision, preserved: bool)
+signal InForce(ring: Ring, revision: Revision)
+/// Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
+signal QuorumsIntersect(always: bool)
+
+monitor ChangesKept {
+  state {
+    parents: map<Revision, Revision> = {}
+    acknowledged: set<Revision> = {}
+    intersecting: bool = false
+  }
+
+  fn changesIn(revision: Revision): set<Revision> {
+    var all = { revision }
+    var at = revision
+    while at in keys(parents) limit 1_000_000 {
+      at := parents[at]
+      all := all + { at }
+    }
+    return { r for r in all where r.epoch > 0 }
+  }
+  /// Traces may lack the nodes that made a change, and then its ancestors are unknown.
+  fn lacks(revision: Revision, changes: set<Revision>): bool {
+    let known = changesIn(revision)
+    return exists c in changes - known: no r in known - keys(parents): r.epoch > c.epoch
+  }
+
+  on QuorumsIntersect(always: now) at node { intersecting := now }
+  on Revised(revision, parent) at node { parents[revision] := parent }
+  on Acknowledged(revision) at node { acknowledged := acknowledged + { revision } }
+  on Superseded(old, new, preserved) at node {
+    when lacks(new, acknowledged & changesIn(old)) else "nothing that was acknowledged is lost"
+    assert neverReverted: not changesIn(new) subset changesIn(old)
+    assert loserKept: preserved
+  }
+  on InForce(ring, revision) at node {
+    assert neverMissed: not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })
+  }
+}
+
+// ---------------------------------------------------------------- 3. Fenced means off
+
+monitor FencedIsOff {
+  state {
+    off: set<Node> = {}
+    /// By fencer, the targets that it has called a device for, and those of them that have not been off since.
+    targets: map<Node, set<Node>> = {}
+    survivors: map<Node, set<Node>> = {}
+  }
+  on Shoot(node: target) at node {
+    when target not in get(targets, node) ?? {} else "a further call of the same fencing"
+    targets[node] := (get(targets, node) ?? {}) + { target }
+    survivors[node] := (get(survivors, node) ?? {}) + { target } - off
+  }
+  on PoweredOff(machine) at node {
+    off := off + { machine }
+    survivors := { n: alive - { machine } for n, alive in survivors }
+  }
+  on PoweredOn(machine) at node { off := off - { machine } }
+  on FencingOver(node: target, action, done, succeeded) at node {
+    let hit = (get(targets, node) ?? {}) - (get(survivors, node) ?? {})
+    assert reallyOff: not done or action == "on" or target in hit + off or selfReset in succeeded
+    targets[node] := (get(targets, node) ?? {}) - { target }
+  }
+  on crash at node {
+    targets := targets - { node }
+    survivors := survivors - { node }
+  }
+}
+
+/// A watchdog may act before anyone waits for it, and a node that has shut down with nothing running needs no reset.
+monitor ResetInTime {
+  state {
+    /// Machines that may run something.
+    served: set<Node> = {}
+    /// By fencer, those of them that it waits for, and that have not been off since.
+    unreset: map<Node, set<Node>> = {}
+    departed: set<Node> = {}
+  }
+  on Serving(quorate) at node {
+    if quorate and node not in departed { served := served + { node } }
+  }
+  on PoweredOff(machine) at node { clear(machine) }
+  on Departing(vacant) at node {
+    when vacant else "it leaves something running"
+    departed := departed + { node }
+    clear(node)
+  }
+  on crash at node { departed := departed - { node } }
+  routine clear(machine: Node) {
+    served := served - { machine }
+    unreset := { n: all - { machine } for n, all in unreset }
+  }
+  on AwaitReset(node: target) at node {
+    unreset[node] := (get(unreset, node) ?? {}) + served & { target }
+  }
+  on ResetOver(node: target, done) at node {
+    assert wasReset: not done or target not in unreset[node]
+  }
+}
+
+// ---------------------------------------------------------------- 4. After the faults everything runs, and the cluster is idle
+
+/// Faults have ended long enough ago, there is quorum, and some member can fence each lost node. `runnable`: how many instances the CIB
+/// and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
+signal Quiescent(runnable: map<Role, int>, idle: bool)
+
+fn recovered(active: Activity, runnable: map<Role, int>, idle: bool): bool =
+  idle and forall role, count in runnable: size(placesOf(active, role)) == count
+
+// ---------------------------------------------------------------- 5. No promotion on an outdated score
+
+/// An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
+signal ScoreRequested(resource: text, machine: Node)
+signal PromotedByScore(resource: text)
+
+monitor FreshScores {
+  state {
+    scored: map<Node, set<text>> = {}
+  }
+  on ScoreRequested(resource, machine) at node {
+    scored[machine] := (get(scored, machine) ?? {}) + { resource }
+  }
+  on crash at node { scored := scored - { node } }
+  on PromotedByScore(resource) at node { assert freshScore: resource in get(scored, node) ?? {} }
+}

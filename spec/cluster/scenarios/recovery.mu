@@ -1,0 +1,34 @@
+/// What the second member of a group hears while the first one fails.
+
+use cluster/recovery: Notice
+use cluster/models/recovery: RecoverySettles
+
+scenario "a dependent counts down with what it needs, and hears that it moves" on RecoverySettles {
+  settle for 3s
+  run BaseDies at 1
+  settle for 3s
+  expect 1.told["service"] == Notice(planned: Local, left: Some(2))
+  run BaseDies at 1
+  settle for 3s
+  expect 1.told["service"] == Notice(planned: Local, left: Some(1))
+  run BaseDies at 1
+  settle for 3s
+  expect 1.told["service"] == Notice(planned: Elsewhere, left: Some(0)) and "service" in 2.active
+}
+
+scenario "a restart fails with nowhere to go, and a settling stop tells the dependent" on RecoverySettles {
+  settle for 3s
+  run StepBack at 2
+  run BaseBreaks at 1
+  run BaseDies at 1
+  settle for 3s
+  expect 1.told["service"] == Notice(planned: Nowhere, left: Some(0)) and 1.active == {}
+  expect [f.task for f in 1.own.failures where f.name == "base"] == ["monitor", "start"] and size(1.own.failures) == 2
+}
+
+scenario "a move that no failure causes has no count" on RecoverySettles {
+  settle for 3s
+  run StepBack at 1
+  settle for 3s
+  expect 1.told["service"] == Notice(planned: Elsewhere, left: None)
+}

@@ -1,0 +1,112 @@
+/// The stacks that daemons run to manage resources: corosync's machines with the controller on top, with or without satellites.
+/// `Resources3` and the models derived from it (cluster/models/whole-nodes) have these stacks.
+
+use totem/types: Multicast, Deliver, Regular
+use totem/evs: Evs
+use totem/totempg: Totempg
+use totem/sync: Sync
+use groups/cpg: Cpg
+use votequorum/votequorum: Votequorum
+use groups/views: Views
+use groups/view-filter: ViewFilter
+use corosync/cfg: Cfg
+use satellite/satellite: Satellite
+use satellite/parent: Parent
+use satellite/stacks: ParentWords
+use cluster/attributes: Attributes
+use cluster/executor: Executor
+use cluster/fence-history: FenceHistory
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/remote-executor: RemoteExecutor
+use cluster/remote-nodes: RemoteNodes
+use cluster/replication: CibStore, Replicator
+use cluster/versions: Versions
+use cluster/watchdog: WatchdogWitness
+use cluster/nodelist: Nodelist
+use cluster/controller: Controller, CibWord, Announce, Announced
+
+/// Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
+extern fn written(word: CibWord): text
+extern fn read(body: text): list<CibWord>
+extern fn sizeOf(body: text): int
+/// The bytes from offset `from` up to `upTo`, or up to the end if that comes first.
+extern fn cut(body: text, from: int, upTo: int): text
+extern fn joined(parts: list<text>): text
+
+/// The size in bytes beyond which a message is not reassembled.
+const largestWord: int = 134_217_728
+
+/// The process group of the controllers' messages. No process joins it, so corosync orders its messages but delivers them to no client.
+const controllers: text = "muster-resources-3"
+
+/// The process id field of a multicast is 1 for a whole message, and `count * mostParts + index` for a fragment.
+const mostParts: int = 10_000
+
+/// Carries the controllers' messages as CPG multicasts. A large message, such as a CIB, is fragmented, and takes the position of its
+/// last fragment in the total order. If the ring ends before that, the message is lost, as any message may be in a membership change.
+/// `WordsInParts` (cluster/models/fragmentation) checks that fragments of different messages are never combined (`neverMixed`).
+machine ControllerWords {
+  config {
+    /// The fragment size, in bytes.
+    largestPart: int = 262_144
+  }
+  state {
+    /// For each sender, the fragments received so far of its current message.
+    begun: map<Node, list<text>> = {}
+  }
+  on Announce(word) {
+    let body = written(word)
+    let count = (sizeOf(body) - 1) div config.largestPart + 1
+    if count == 1 {
+      say(1, body)
+    } else {
+      for i in [0 .. count
+        - 1] {
+        say(count * mostParts + i, cut(body, i * config.largestPart, (i + 1) * config.largestPart))
+      }
+    }
+  }
+  routine say(pid: int, body: text) {
+    emit Multicast(payload: GroupMcast(group: controllers, pid: pid, body: body, size: sizeOf(body)))
+  }
+
+  on Regular { begun := {} }
+  on Deliver(payload, from: peer) {
+    when payload is GroupMcast(group, pid, body, _) and group == controllers else "it is not for controllers"
+    if pid < mostParts {
+      hear(body, peer)
+    } else {
+      assemble(body, pid mod mostParts, pid div mostParts, peer)
+    }
+  }
+  /// Adds a fragment, and delivers the message after the last one.
+  routine assemble(body: text, index: int, count: int, peer: Node) {
+    let before = if index == 0 then [] else get(begun, peer) ?? []
+    begun := begun - { peer }
+    when size(before) == index and index < count else "its beginning was on another ring"
+    when sum(sizeOf(one) for one in before) < largestWord else "no CIB is so large"
+    if index + 1 < count {
+      begun[peer] := append(before, body)
+    } else {
+      hear(joined(append(before, body)), peer)
+    }
+  }
+  routine hear(body: text, peer: Node) {
+    for word in read(body) { emit Announced(word, from: peer) }
+  }
+}
+
+/// A ring member that runs resources. A node with a watchdog device also has `Watchdog`, below `WatchdogWitness`. That machine reads
+/// the remaining time of its timers, so only timed models can include it.
+stack CorosyncController = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg, ControllerWords, Versions,
+  WatchdogWitness, Nodelist, CibStore, Replicator, Leases, Attributes, FenceScheduler, Fencer, FenceHistory,
+  RemoteNodes, Controller, Executor
+/// The same for a member that is also a parent of satellites.
+stack CorosyncWhole = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg, ParentWords, Parent, ControllerWords,
+  Versions, WatchdogWitness, Nodelist, CibStore, Replicator, Leases, Attributes, FenceScheduler, Fencer, FenceHistory,
+  RemoteNodes, Controller, Executor
+
+/// A satellite that runs resources.
+stack CorosyncRemote = Satellite, Cpg, Cfg, RemoteExecutor, Executor

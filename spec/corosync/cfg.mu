@@ -1,0 +1,180 @@
+/// corosync's cfg service: an operator reloads all members, kills one, or shuts this one down if its clients agree.
+///
+/// Clients have numbers that the host never uses twice. Files, keys and the process are the host's.
+
+use totem/types: Multicast, Deliver, Regular
+
+/// corosync_cfg_try_shutdown(3): trackers can veto; they are asked and cannot; they are not asked.
+type ShutdownMode = Vetoable | Regardless | Immediate
+
+type CfgCall = KillCall | ReloadCall | ShutdownCall | ReplyCall
+type CfgResult = CfgOk | NoSuchMember | TooManyReloads | ReloadRejected | Vetoed | AlreadyProposed | NothingProposed
+
+/// From a client. Each is answered once, unless the client disconnects first.
+signal AskKill(client: int, node: Node, reason: text)
+signal AskReload(client: int)
+signal AskShutdown(client: int, mode: ShutdownMode, timeout: duration)
+signal ReplyToShutdown(client: int, agrees: bool)
+signal CfgAnswered(client: int, call: CfgCall, result: CfgResult)
+
+/// From a client: it is to be asked before a shutdown, or no longer; it has disconnected.
+signal TrackShutdowns(client: int)
+signal UntrackShutdowns(client: int)
+signal CfgClientGone(client: int)
+/// To a tracker.
+signal ShutdownProposed(client: int, mode: ShutdownMode)
+
+/// To the host: read the configuration again. And back, if a client of this node waits for it.
+signal ReloadOrdered(from: Node, client: int?)
+signal ReloadEnded(client: int, succeeded: bool)
+/// To the host: encrypt with the key that was read.
+signal KeyChangeOrdered
+/// To the host: exit at once, without leaving the ring, so that the others treat this node as lost.
+signal KillOrdered(from: Node, reason: text)
+/// To the host: stop as on SIGTERM.
+signal ShutdownOrdered
+/// To the operator.
+signal ShutdownAnnounced(node: Node)
+signal ShutdownVetoed(refused: int, silent: int)
+
+/// A shutdown that waits for the replies of the `silent` trackers.
+type ShutdownProposal = { client: int, mode: ShutdownMode, silent: set<int>, refused: set<int> }
+
+/// While no ring delivers them, requests must not pile up.
+const mostReloads: int = 16
+
+machine Cfg {
+  state {
+    joined: set<Node> = {}
+    trackers: set<int> = {}
+    proposal: ShutdownProposal? = None
+    /// What this node has multicast and not yet delivered: a shutdown, kills of these nodes, reloads for these clients.
+    departing: bool = false
+    killing: set<Node> = {}
+    reloaders: list<int> = []
+  }
+  timer replies = 5s
+
+  on Regular(members) { joined := members }
+
+  on Deliver(payload, from: peer) {
+    match payload {
+      KillNode(node, reason) => {
+        if peer == self { killing := killing - { node } }
+        if node == self { emit KillOrdered(from: peer, reason: reason) }
+      }
+      ShutdownNode => {
+        emit ShutdownAnnounced(node: peer)
+        if peer == self { emit ShutdownOrdered }
+      }
+      ReloadConfig => {
+        // A node's own messages are delivered in the order in which it sent them.
+        emit ReloadOrdered(from: peer, client: if peer == self then first(reloaders) else None)
+        if peer == self { reloaders := drop(reloaders, 1) }
+      }
+      ActivateCrypto => emit KeyChangeOrdered
+      _ => ignore "of another service"
+    }
+  }
+
+  on AskKill(client, node, reason) {
+    emit CfgAnswered(client, call: KillCall, result: if node in joined then CfgOk else NoSuchMember)
+    when node in joined else "it would hit the node when it joins"
+    when node not in killing else "its kill is under way"
+    killing := killing + { node }
+    emit Multicast(payload: KillNode(node, reason))
+  }
+
+  on AskReload(client) {
+    if size(reloaders) < mostReloads {
+      reloaders := append(reloaders, client)
+      emit Multicast(payload: ReloadConfig)
+    } else {
+      emit CfgAnswered(client, call: ReloadCall, result: TooManyReloads)
+    }
+  }
+  on ReloadEnded(client, succeeded) {
+    emit CfgAnswered(client, call: ReloadCall, result: if succeeded then CfgOk else ReloadRejected)
+  }
+
+  // ---------------------------------------------------------------- shutdown
+
+  on AskShutdown(client, mode, timeout) {
+    if mode == Immediate {
+      depart(client)
+    } else if proposal != None {
+      emit CfgAnswered(client, call: ShutdownCall, result: AlreadyProposed)
+    } else {
+      let asked = trackers - { client }
+      for tracker in asked { emit ShutdownProposed(client: tracker, mode) }
+      arm replies for timeout
+      review(ShutdownProposal(client, mode, silent: asked, refused: {}))
+    }
+  }
+
+  on TrackShutdowns(client) {
+    when client not in trackers else "it tracks already"
+    trackers := trackers + { client }
+    when proposal is Some(open) and open.client != client else "there is nothing to ask it"
+    proposal := Some(open with { silent: open.silent + { client } })
+    emit ShutdownProposed(client, mode: open.mode)
+  }
+
+  /// Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's.
+  on ReplyToShutdown(client, agrees) {
+    emit CfgAnswered(client, call: ReplyCall, result: if proposal == None then NothingProposed else CfgOk)
+    when proposal is Some(open) and client in open.silent else "it was not asked, or has replied"
+    let refused = if agrees then open.refused else open.refused + { client }
+    review(open with { silent: open.silent - { client }, refused: refused })
+  }
+
+  on UntrackShutdowns(client) { untrack(client) }
+  on CfgClientGone(client) {
+    match proposal {
+      Some(open) where open.client == client => withdraw()
+      _ => ignore "it has proposed nothing"
+    }
+    untrack(client)
+  }
+
+  /// Who no longer tracks has no objection, whatever it replied.
+  routine untrack(client: int) {
+    trackers := trackers - { client }
+    when proposal is Some(open) else "nothing waits for it"
+    review(open with { silent: open.silent - { client }, refused: open.refused - { client } })
+  }
+
+  /// Silence is a veto.
+  on replies {
+    when proposal is Some(open) else "it is cancelled with the proposal"
+    decide(open)
+  }
+
+  routine review(open: ShutdownProposal) {
+    proposal := Some(open)
+    if open.silent == {} { decide(open) }
+  }
+
+  routine decide(open: ShutdownProposal) {
+    withdraw()
+    if open.mode == Regardless or open.refused + open.silent == {} {
+      depart(open.client)
+    } else {
+      emit ShutdownVetoed(refused: size(open.refused), silent: size(open.silent))
+      emit CfgAnswered(client: open.client, call: ShutdownCall, result: Vetoed)
+    }
+  }
+
+  routine withdraw() {
+    proposal := None
+    cancel replies
+  }
+
+  /// The node stops when the ring has delivered this, so the others log why it leaves.
+  routine depart(client: int) {
+    emit CfgAnswered(client, call: ShutdownCall, result: CfgOk)
+    when not departing else "it is announced already"
+    departing := true
+    emit Multicast(payload: ShutdownNode)
+  }
+}

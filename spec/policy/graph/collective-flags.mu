@@ -1,0 +1,117 @@
+/// Computes the effective flags of a pseudo-action of a group, clone or bundle from the actions of its members. Orderings use
+/// these flags: as in Pacemaker, a group has started only if all its members can start, and a clone if any instance can.
+
+use policy/actions/actions: latest
+use policy/unpack/replicas: cloneIn, containers
+use policy/state: Task, Work
+
+type Flags = { optional: bool, runnable: bool, migratable: bool }
+/// Effective flags, with the working set, because computing them may update the pseudo-action.
+type Seen = { work: Work, flags: Flags }
+
+/// The task whose completion a pseudo-action marks, such as `Start` for `Running`.
+fn begun(task: Task): Task = match task {
+  Running => Start
+  Stopped => Stop
+  Promoted => Promote
+  Demoted => Demote
+  _ => task
+}
+
+/// The task of member `r` that corresponds to a task of its parent.
+fn ownTask(work: Work, r: int, task: Task): Task = if work.resources[r].members == [] then begun(task) else task
+
+/// The flags stored in the action itself.
+fn raw(work: Work, a: int): Flags {
+  let action = work.actions[a]
+  return Flags(optional: action.optional, runnable: action.runnable, migratable: action.migratable)
+}
+
+/// The effective flags of an action, on one node or, with None, on any.
+fn flagsOf(work: Work, a: int, host: int?): Seen = match work.actions[a].resource {
+  None => Seen(work: work, flags: raw(work, a))
+  Some(r) => match work.resources[r].sort {
+    Primitive => Seen(work: work, flags: raw(work, a))
+    Group => ofGroup(work, a, r, host)
+    Clone => ofClone(work, a, work.resources[r].members, host)
+    Bundle => ofClone(work, a, doers(work, a, r), host)
+  }
+}
+
+/// A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
+/// if it marks completion and a member's action is unrunnable.
+fn ofGroup(given: Work, a: int, r: int, host: int?): Seen {
+  var work = given
+  let task = work.actions[a].task
+  var flags = Flags(optional: true, runnable: true, migratable: false)
+  for m in work.resources[r].members {
+    let own = ownTask(work, m, task)
+    match latest(work, m, own, host) {
+      Some(b) => {
+        let action = work.actions[b]
+        if not action.optional {
+          flags.optional := false
+          if work.actions[a].optional { work.actions[a].optional := false }
+        }
+        if own != task and flags.runnable and not action.runnable {
+          flags.runnable := false
+          if work.actions[a].runnable { work.actions[a].runnable := false }
+        }
+      }
+      None => {
+        if own != Stop and own != Demote { flags.runnable := false }
+      }
+    }
+  }
+  return Seen(work: work, flags: flags)
+}
+
+/// The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
+fn doers(work: Work, a: int, bundle: int): list<int> {
+  let task = begun(work.actions[a].task)
+  return match cloneIn(work, bundle) {
+    Some(clone) where task != Start and task != Stop => work.resources[clone].members
+    _ => containers(work, bundle)
+  }
+}
+
+/// A clone's action is required if any instance's is, and runnable if any instance's is.
+fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
+  var work = given
+  let action = work.actions[a]
+  let task = ownTask(work, members[0], action.key.about ?? action.task)
+  var anyRunnable = false
+  var optional = true
+  for i in members {
+    let at = if work.resources[i].members == [] then host else None
+    if latest(work, i, task, at) is Some(b) {
+      let effective = flagsOf(work, b, host)
+      work := effective.work
+      if not effective.flags.optional {
+        optional := false
+        if work.actions[a].optional { work.actions[a].optional := false }
+      }
+      anyRunnable := anyRunnable or effective.flags.runnable
+      // The remaining instances cannot change the result.
+      if anyRunnable and not optional and work.resources[i].sort == Primitive {
+        return Seen(work: work, flags: Flags(optional: false, runnable: true, migratable: false))
+      }
+    }
+  }
+  if not anyRunnable and host == None and work.actions[a].runnable {
+    work.actions[a].runnable := false
+  }
+  return Seen(work: work, flags: Flags(optional: optional, runnable: anyRunnable, migratable: false))
+}
+
+/// The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.
+fn flagsFor(work: Work, a: int, host: int?): Seen {
+  let all = flagsOf(work, a, None)
+  let clone = match work.actions[a].resource {
+    Some(r) => work.resources[r].sort == Clone or work.resources[r].sort == Bundle
+    None => false
+  }
+  if host == None or not clone { return all }
+  let here = flagsOf(all.work, a, host)
+  return Seen(work: here.work, flags: here.flags with { runnable: here.flags.runnable or all.flags.runnable })
+}

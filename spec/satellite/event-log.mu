@@ -1,0 +1,97 @@
+/// The entries of a parent's event log (its *news*), and the index of process groups that determines their recipients. A satellite
+/// receives only the traffic of groups in which it has a process, so its cost depends on the size of those groups, not of the cluster.
+
+use totem/types: Ring, GroupPid, Payload
+use satellite/satellite: Place, Processes, earlier
+
+/// The group membership of ring members and satellites: the processes of each node, and the nodes with a process in each group.
+type Directory = { byNode: Processes, byGroup: map<text, set<Node>> }
+
+/// An event for satellites.
+type News =
+  // A delivered message and its recipients. `number` and `born` form its `Stamp` if a satellite sent it.
+  | Said(payload: Payload, from: Node, number: int, born: Place?, audience: set<Node>)
+  // The parents have completed their state exchange on a ring.
+  | Installed(ring: Ring, members: set<Node>, directory: Directory)
+  // A satellite joins a group, and needs that group's membership.
+  | Introduced(satellite: Node, ring: Ring, members: set<Node>, processes: Processes)
+/// An event with its sequence number.
+type Entry = { place: Place, news: News }
+
+fn groupsOf(own: set<GroupPid>): set<text> = { p.group for p in own }
+fn ownIn(directory: Directory, node: Node): set<GroupPid> = get(directory.byNode, node) ?? {}
+fn nodesIn(directory: Directory, group: text): set<Node> = get(directory.byGroup, group) ?? {}
+
+/// Replaces a node's processes.
+fn withOwn(directory: Directory, node: Node, own: set<GroupPid>): Directory {
+  if own == ownIn(directory, node) { return directory }
+  var result = directory
+  for group in groupsOf(ownIn(directory, node)) - groupsOf(own) {
+    let rest = nodesIn(directory, group) - { node }
+    if rest == {} {
+      result.byGroup := result.byGroup - { group }
+    } else {
+      result.byGroup[group] := rest
+    }
+  }
+  for group in groupsOf(own) { result.byGroup[group] := nodesIn(directory, group) + { node } }
+  if own == {} { result.byNode := result.byNode - { node } } else { result.byNode[node] := own }
+  return result
+}
+
+/// The membership of these groups.
+fn processesIn(directory: Directory, groups: set<text>): Processes {
+  var nodes: set<Node> = {}
+  for group in groups { nodes := nodes + nodesIn(directory, group) }
+  return { n: within(directory.byNode[n], groups) for n in nodes }
+}
+
+/// The processes that are in these groups. Usually that is all of them, and returning `own` itself lets logged snapshots share the set.
+fn within(own: set<GroupPid>, groups: set<text>): set<GroupPid> =
+  if forall p in own: p.group in groups then own else { p for p in own where p.group in groups }
+
+/// Partitions satellites by their sets of groups, so that each distinct `Roster` is built and encoded once.
+fn byGroups(directory: Directory, satellites: set<Node>): map<set<text>, set<Node>> {
+  var alike: map<set<text>, set<Node>> = {}
+  for s in satellites {
+    let groups = groupsOf(ownIn(directory, s))
+    alike[groups] := (get(alike, groups) ?? {}) + { s }
+  }
+  return alike
+}
+
+fn groupOf(payload: Payload): text? = match payload {
+  ProcJoin(group, _) => Some(group)
+  ProcLeave(group, _, _) => Some(group)
+  GroupMcast(group, _, _, _) => Some(group)
+  GroupFragment(group, _, _, _, _) => Some(group)
+  _ => None
+}
+
+/// Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
+fn carried(payload: Payload): bool = groupOf(payload) is Some(_) or payload is Note(_)
+
+/// The payload size of an event, in bytes. Events without a body count as 0.
+fn weightOf(news: News): int = match news {
+  Said(GroupMcast(_, _, _, bytes), _, _, _, _) => bytes
+  Said(GroupFragment(_, _, _, _, bytes), _, _, _, _) => bytes
+  _ => 0
+}
+
+/// The number of entries up to and including `place`, by binary search.
+fn countUpTo(news: list<Entry>, place: Place): int {
+  var low = 0
+  var high = size(news)
+  while low < high limit 64 {
+    let middle = (low + high) div 2
+    if earlier(place, news[middle].place) { high := middle } else { low := middle + 1 }
+  }
+  return low
+}
+
+/// Whether the satellite is a recipient of the event.
+fn isFor(news: News, satellite: Node): bool = match news {
+  Said(_, _, _, _, audience) => satellite in audience
+  Installed(_, _, _) => true
+  Introduced(whom, _, _, _) => whom == satellite
+}

@@ -1,0 +1,298 @@
+/// Satellites in groups: capacities, commands, leaving, and peers that have no business here.
+
+use totem/types: Multicast, Deliver
+use satellite/satellite: Satellite, Saying, Up, Release, Detached, ParentLeft, LeaveParent, SteerSatellites,
+  SatellitesReloaded
+use satellite/parent: Parent
+use satellite/messages: parentOf
+use satellite/models/satellite: SatelliteRules, OrderPort, SatelliteTalker, Orders, Speak, Part, Reunite, Bonds,
+  Forwarded, Beyond, Whole, Remark, Straggle
+
+/// Choices of the world.
+signal AskMove(parent: Node)
+signal AskDrain
+signal AskRebalance
+signal AskReload(listed: bool)
+signal Intrude
+
+machine SatelliteOperator {
+  on AskMove(parent) {
+    emit SteerSatellites(request: 1, steering: MoveSatellite(satellite: 3, parent: parent))
+  }
+  on AskDrain { emit SteerSatellites(request: 2, steering: DrainParent(self)) }
+  on AskRebalance { emit SteerSatellites(request: 3, steering: Rebalance) }
+  on AskReload(listed) { emit SatellitesReloaded(satellites: if listed then { 3: [] } else {}) }
+}
+
+/// A process that is in a group from the start.
+machine SatelliteMember {
+  on start { emit Multicast(payload: ProcJoin(group: "g", pid: 1)) }
+}
+
+/// It has no session with anybody.
+machine SatelliteStranger {
+  on Intrude {
+    send Up(saying: Saying(number: 2, payload: Note(9))) to 1
+    send Release to 3
+  }
+}
+
+stack SteeredParents = OrderPort, SatelliteOperator, Parent
+stack MemberSatellites = SatelliteMember, SatelliteTalker, Satellite
+stack Strangers = SatelliteStranger
+
+/// Which satellites the process groups of each node take for members.
+monitor Presence {
+  state {
+    members: map<Node, set<Node>> = {}
+    /// Who has left a group anywhere, and who has been without a parent.
+    departed: set<Node> = {}
+    detached: set<Node> = {}
+    stopped: set<Node> = {}
+  }
+  on Deliver(payload, from) at node {
+    let before = get(members, node) ?? {}
+    match payload {
+      ProcJoin(_, _) => {
+        assert joinsOnce: from not in before
+        members[node] := before + { from }
+      }
+      ProcLeave(_, _, _) => {
+        assert leavesOnce: from in before
+        members[node] := before - { from }
+        departed := departed + { from }
+      }
+      JoinList(_) => members[node] := before + { from }
+      _ => ignore "it changes no group"
+    }
+  }
+  on Detached at node { detached := detached + { node } }
+  on ParentLeft at node { stopped := stopped + { node } }
+  on crash at node { members := members - { node } }
+}
+
+/// A parent's groups miss what a satellite says only if they have seen it leave.
+monitor Unskipped {
+  state {
+    /// By parent, the last note of satellite 3; none after it has left.
+    latest: map<Node, int> = { 1: 0, 2: 0 }
+  }
+  on Deliver(payload, from) at node {
+    when from == 3 and node != 3 else "it is not of the satellite, or not at a parent"
+    match payload {
+      Note(id) => {
+        assert noHiddenGap: id == (get(latest, node) ?? id - 1) + 1
+        latest[node] := id
+      }
+      ProcLeave(_, _, _) => latest := latest - { node }
+      _ => ignore "it hides nothing"
+    }
+  }
+}
+
+/// Two parents, of which one may be enough, and two satellites in a group.
+model SatelliteFleetRules of SatelliteRules {
+  nodes parents: 2 of SteeredParents {
+    OrderPort { order: 5, quorum: 1 },
+    Parent { satellites: { 3: [], 4: [] }, window: 1 }
+  }
+  nodes satellites: 2 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1, 2 } }
+  world {
+    crashes <= 0
+    operator Speak at { 3 } <= 0
+  }
+  monitors Bonds, Forwarded, Beyond, Whole, Presence
+  begins adopted: (forall s in satellites: s.own != {}) and forall p in parents: size(p.directory.byNode) == 2
+  always kept: true
+  always quorate: true
+  always ofQuorateRing: true
+  sometimes moved: true
+  /// No parent is given more than it may have.
+  always withinCapacity:
+    forall p in parents:
+      forall q, most in p.capacity: size({ s for s, k in p.known where parentOf(k.whose) == Some(q) }) <= most
+  fair weak deliver
+}
+
+/// An operator moves a satellite while another speaks: nothing is missing, none is ever without a parent, and every move ends.
+model SatellitesMoved of SatelliteFleetRules {
+  world {
+    operator Speak at { 4 } <= 1
+    operator AskMove(parent in { 2 }) at { 1 } <= 1
+  }
+  always seamless: Presence.detached == {} and Presence.departed == {}
+  sometimes moved: exists s in satellites: s.id == 3 and s.parent == Some(2)
+  always eventually arrives:
+    forall s in satellites: s.owed == [] and exists p in parents: s.id in p.open and s.parent == Some(p.id)
+  expect holds, distinct 6_782
+}
+
+/// A drained parent ends without satellites.
+model SatellitesDrained of SatelliteFleetRules {
+  world {
+    operator AskDrain at parents <= 2
+    operator AskRebalance at { 1 } <= 1
+  }
+  sometimes moved: exists p in parents: size(p.open) == 2
+  always eventually empty: forall p in parents: p.id in p.drained implies p.open == {} and p.parting == {}
+  expect holds, distinct 83_142
+}
+
+/// One parent is drained, and the other dies. The drained one adopts the satellites, so that none of them counts as lost.
+model SatellitesLastResort of SatelliteFleetRules {
+  world {
+    schedule {
+      run AskDrain at 1
+      crash 2
+    }
+  }
+  always stays: Presence.departed == {}
+  always eventually adopted: 2.up or size(1.open) == 2
+  sometimes moved: 1.drained == { 1 } and not 2.up and size(1.open) == 2
+  expect holds, distinct 5_993
+}
+
+/// Somebody dies. A satellite leaves its group only if it is the one.
+model SatellitesGrouped of SatelliteFleetRules {
+  world { crashes <= 1 }
+  within ring:
+    (forall o in order: o.up)
+      and forall p in parents: p.cursor == None and not exists s, k in p.known: k.gone and k.tried == {}
+  always stays: forall s in satellites: s.up implies s.id not in Presence.departed
+  sometimes moved: Presence.departed != {}
+  expect holds, distinct 2_170
+}
+
+/// Each parent has room for one: the satellite of a dead parent leaves its group, once.
+model SatellitesFull of SatelliteFleetRules {
+  nodes parents: 2 of SteeredParents {
+    OrderPort { order: 5, quorum: 1 },
+    Parent { satellites: { 3: [], 4: [] }, parents: { 1: 1, 2: 1 } }
+  }
+  nodes satellites: 2 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1, 2 } }
+  world { crashes <= 1 }
+  within ring: (forall o in order: o.up) and forall s in satellites: s.up
+  always eventually down:
+    forall p in parents: (p.up and exists q in parents: not q.up) implies size(Presence.members[p.id]) == 1
+  expect holds, distinct 340
+}
+
+/// A satellite stops: the ring knows before it is told so.
+model SatellitesLeave of SatelliteFleetRules {
+  world {
+    operator Speak at { 3 } <= 1
+    operator LeaveParent at { 3 } <= 1
+  }
+  within ring: forall p in parents: no s, k in p.known: k.gone and k.whose != Nobodys
+  always known: Presence.stopped subset Presence.departed
+  sometimes moved: Presence.stopped != {}
+  expect holds, distinct 1_186
+}
+
+/// A member is no parent, and a stranger speaks.
+model SatellitesStrange of SatelliteFleetRules {
+  nodes parents: 2 of SteeredParents {
+    OrderPort { order: 5, quorum: 1 },
+    Parent { satellites: { 3: [2], 4: [] }, parents: { 1: 5 } }
+  }
+  nodes satellites: 2 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1, 2 } }
+  nodes strangers: 1 of Strangers
+  world {
+    operator Intrude at strangers <= 1
+  }
+  always onlyParents: forall p in parents: p.id == 2 implies p.sessions == {}
+  always unmoved: Presence.detached == {} and Beyond.heard == {}
+  expect holds, distinct 65
+}
+
+/// From the very start, with one claim at a time: both satellites are bound, and not the one that has the parent's id.
+model SatellitesAdmitted of SatelliteFleetRules {
+  nodes parents: 1 { OrderPort { order: 4 }, Parent { satellites: { 1: [], 2: [], 3: [] } } }
+  nodes order { all: { 1 } }
+  begins adopted: true
+  always disjoint: forall p in parents: not keys(p.sessions) meets p.Parent.members
+  always eventually admitted: forall s in satellites: s.own != {}
+  expect holds, distinct 696
+}
+
+/// Parents come from different rings, and one of them first delivers what the other does not.
+model SatellitesMerged of SatelliteFleetRules {
+  nodes parents: 2 of SteeredParents {
+    OrderPort { order: 4, quorum: 1, stragglers: { 2 } },
+    Parent { satellites: { 3: [] } }
+  }
+  nodes satellites: 1 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1, 2 } }
+  begins adopted: true
+  always eventually seen: forall p in parents: p.directory.byNode != {}
+  expect holds, distinct 130
+}
+
+/// It does so at any time, as when the sender is no parent and nobody waits for it.
+model SatellitesStraggle of SatellitesMerged {
+  world {
+    operator Straggle at { 2 } <= 1
+  }
+  always eventually seen: forall p in parents: p.directory.byNode != {}
+  expect holds, distinct 766
+}
+
+/// A parent is away while a satellite speaks, and returns.
+model SatellitesReturn of SatelliteFleetRules {
+  nodes parents: 2 of SteeredParents {
+    OrderPort { order: 4, quorum: 2, heavy: { 1 } },
+    Parent { satellites: { 3: [1] } }
+  }
+  nodes satellites: 1 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1, 2 } }
+  world {
+    operator Speak at { 3 } <= 2
+    operator Part(alone in { 2 }) at order <= 1
+    operator Reunite at order <= 1
+  }
+  monitors Bonds, Forwarded, Beyond, Presence, Unskipped
+  begins adopted: (forall s in satellites: s.own != {}) and forall p in parents: p.directory.byNode != {}
+  sometimes moved: get(Beyond.heard, 2) == Some([Remark(from: 3, id: 2)])
+  expect holds, distinct 187_878
+}
+
+/// A satellite is taken from the list and put back, on one parent after the other. When their files agree, so does the ring.
+model SatellitesReloads of SatelliteFleetRules {
+  nodes parents: 2 of SteeredParents { OrderPort { order: 4, quorum: 1 }, Parent { satellites: { 3: [] } } }
+  nodes satellites: 1 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1, 2 } }
+  world {
+    operator AskReload(listed in { false, true }) at parents <= 3
+  }
+  monitors Bonds, Forwarded, Beyond, Presence
+  begins adopted: (forall s in satellites: s.own != {}) and forall p in parents: p.directory.byNode != {}
+  within tries: forall p in parents: p.index <= 40
+  sometimes moved: Presence.departed != {} and forall p in parents: p.directory.byNode != {}
+  always eventually comes:
+    (forall p in parents: p.configured != {})
+      implies (forall s in satellites: s.id in keys(Forwarded.quorate))
+        and forall _, there in Presence.members: there == { 3 }
+  always eventually goes:
+    (forall p in parents: p.configured == {})
+      implies Forwarded.quorate == {} and forall p in parents: p.known == {} and Presence.members[p.id] == {}
+  expect holds, distinct 13_175
+}
+
+/// It speaks, and a broken connection keeps that from it until it is listed again.
+model SatellitesRelisted of SatellitesReloads {
+  nodes parents: 1 of SteeredParents { OrderPort { order: 2, quorum: 1 }, Parent { satellites: { 3: [] } } }
+  nodes order: 1 of Orders { all: { 1 } }
+  nodes satellites: 1 of MemberSatellites
+  world {
+    operator Speak at { 3 } <= 1
+    operator AskReload(listed in { false, true }) at parents <= 2
+    cuts <= 1
+  }
+  within linked: forall p in parents: forall o in order: connected(p, o)
+  always eventually comes: true
+  always eventually goes: true
+  expect holds, distinct 20_158
+}

@@ -1,0 +1,110 @@
+/// Satellites under rings whose ids say nothing of their order: parents have lost their state, or two partitions have quorum.
+
+use satellite/models/satellite: SatelliteRules, ModelParents, ModelSatellites, Orders, Part, Reunite, Speak, Bonds,
+  Forwarded, Beyond
+
+/// The only parent loses its state, and its next ring is earlier than the satellite's bond.
+model SatellitesAmnesia of SatelliteRules {
+  nodes parents: 1 { OrderPort { order: 3, quorum: 1, rejoins: true }, Parent { satellites: { 2: [] } } }
+  nodes satellites: 1
+  nodes order { all: { 1 }, before: 4, forgets: true }
+  world {
+    crashes <= 0
+    reboots <= 1
+    operator Speak at { 2 } <= 1
+  }
+  monitors Bonds, Forwarded, Beyond
+  within ring: forall o in order: o.up and forall p in parents: connected(p, o)
+  within stays: forall s in satellites: s.life == 1
+  within steady: forall o in order: o.highest <= 5 and (o.rings != {} or exists p in parents: p.phase == Waiting)
+  always quorate: true
+  always ofQuorateRing: true
+  sometimes moved: exists s in satellites: s.latest.seq == 1 and s.phase == Bound
+  /// It does not wait until the places of this ring have caught up.
+  always welcome: forall p in parents: no _, k in p.known: k.gone
+  fair weak deliver
+  always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate) and s.owed == []
+  expect holds, distinct 318
+}
+
+/// Its next ring has the very id of the last.
+model SatellitesRecur of SatellitesAmnesia {
+  nodes parents: 1 of ModelParents {
+    OrderPort { order: 3, quorum: 1, rejoins: true },
+    Parent { satellites: { 2: [] } }
+  }
+  nodes satellites: 1 of ModelSatellites
+  nodes order: 1 of Orders { all: { 1 }, forgets: true }
+  world {
+    operator Speak at { 1 } <= 4
+  }
+  sometimes moved: Beyond.missing != {}
+  expect holds, distinct 60_709
+}
+
+/// A connection breaks, too.
+model SatellitesAmnesiaCut of SatellitesAmnesia {
+  world {
+    cuts <= 1
+    operator Speak at { 2 } <= 0
+  }
+  within tries: forall p in parents: p.index <= 12
+  /// In this world a connection that cannot be made is not noticed.
+  within noticed: forall p in parents: forall s in satellites: connected(p, s) or p.pending == {}
+  always welcome: true
+  expect holds, distinct 1_747
+}
+
+/// Two parents, each with quorum alone, as with `two_node`. They part, and one of them dies.
+model SatellitesRivals of SatelliteRules {
+  nodes parents: 2 { OrderPort { order: 4, quorum: 1 }, Parent { satellites: { 3: [1] } } }
+  nodes satellites: 1
+  nodes order { all: { 1, 2 } }
+  world {
+    crashes <= 1
+    operator Speak at { 3 } <= 0
+    operator Part(alone in { 1, 2 }) at order <= 1
+  }
+  monitors Bonds, Forwarded, Beyond
+  within ring: (forall o in order: o.up) and forall s in satellites: s.up
+  /// The loser tries again and again.
+  within tries: forall p in parents: p.index <= 9
+  always quorate: true
+  always ofQuorateRing: true
+  sometimes moved: exists s in satellites: s.parent == Some(2)
+  fair weak deliver
+  always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate)
+  expect holds, distinct 15_032
+}
+
+/// They meet again instead.
+model SatellitesReunited of SatellitesRivals {
+  world {
+    crashes <= 0
+    operator Part(alone in { 2 }) at order <= 1
+    operator Reunite at order <= 1
+  }
+  expect holds, distinct 70_689
+}
+
+/// Neither of two parents has quorum alone, and a process on one of them speaks while they are apart.
+model SatellitesLapse of SatellitesReunited {
+  nodes parents { OrderPort { quorum: 2 } }
+  world {
+    operator Speak at { 2 } <= 3
+  }
+  /// The first is heard by all before they part, and the last is said when they have met again.
+  within story:
+    forall o in order:
+      forall p in parents:
+        (o.highest < 4 or p.Parent.ring.seq > 1)
+          and (
+            p.id == 1
+              or p.said == 0 and o.highest == 1
+              or p.said == 1 and o.highest <= 3
+              or p.said == 2 and p.Parent.ring.seq > 1
+              or p.said == 3 and p.phase == Acting and o.highest == 4
+          )
+  sometimes moved: Beyond.missing != {}
+  expect holds, distinct 9_459
+}

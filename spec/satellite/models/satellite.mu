@@ -1,0 +1,426 @@
+/// Satellites and their parents. The ring below the parents is a node that promises what extended virtual synchrony does: one
+/// order for those who are in it.
+
+use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
+use votequorum/votequorum: QuorumChanged, RingQuorum
+use satellite/satellite: Satellite, Place, Lost, Attached, Reached, Missed, QuorumForwarded
+use satellite/parent: Parent
+use satellite/messages: Whose, Word, Tell, Told, parentOf
+
+/// What parents say to each other, and what processes on them say.
+type Load = Words(word: Word) | Plain(payload: Payload)
+message Carry(ring: Ring, load: Load)
+message Ordered(load: Load, from: Node)
+/// From a parent that has restarted.
+message Rejoin
+message Formed(ring: Ring, along: set<Node>, members: set<Node>)
+
+/// Choices of the world: a parent is cut off from the others, which it does not know before its ring tells it; a process of a
+/// satellite speaks.
+signal Part(alone: Node)
+signal Speak
+/// All parents are on one ring again.
+signal Reunite
+
+machine Order {
+  config {
+    all: set<Node>
+    /// Rings are numbered from above this, and from 1 again when a parent restarts that `forgets` its state.
+    before: int = 0
+    forgets: bool = false
+  }
+  durable {
+    highest: int = config.before
+  }
+  state {
+    rings: map<Node, Ring> = {}
+  }
+
+  on start { form(config.all) }
+  on Lost(peer) {
+    when peer in keys(rings) else "it is no parent"
+    let others = { n for n, r in rings where r == rings[peer] } - { peer }
+    rings := rings - { peer }
+    if others != {} { form(others) }
+  }
+  on Part(alone) {
+    when size(keys(rings)) > 1 else "there is nobody else"
+    form(keys(rings) - { alone })
+    form({ alone })
+  }
+
+  on Reunite {
+    when size({ r for _, r in rings }) > 1 else "they are on one"
+    form(keys(rings))
+  }
+
+  on Rejoin from peer {
+    rings := rings - { peer }
+    if config.forgets { highest := 0 }
+    form(keys(rings) + { peer })
+  }
+
+  routine form(view: set<Node>) {
+    highest := highest + 1
+    let ring = Ring(rep: min(view), seq: highest)
+    for n in view {
+      let along = { m for m in view where get(rings, n) is Some(_) and get(rings, m) == get(rings, n) } + { n }
+      send Formed(ring, along: along, members: view) to n
+    }
+    rings := rings + { n: ring for n in view }
+  }
+
+  on Carry(ring, load) from peer {
+    when get(rings, peer) == Some(ring) else "too late: the next ring asks anew"
+    send Ordered(load, from: peer) to { n for n, r in rings where r == ring }
+  }
+}
+
+/// The rest of a long message comes at any time, and only this node has its beginning.
+signal Straggle
+
+/// A parent's end of it.
+machine OrderPort {
+  config {
+    order: Node
+    quorum: int
+    rejoins: bool = false
+    /// These nodes have two votes.
+    heavy: set<Node> = {}
+    /// These nodes alone deliver a long message that was begun on the ring before.
+    stragglers: set<Node> = {}
+  }
+  durable {
+    started: bool = false
+  }
+  state {
+    current: Ring = Ring(rep: self, seq: 0)
+  }
+  on start {
+    if started { send Rejoin to config.order }
+    started := config.rejoins
+  }
+  on Tell(word) { send Carry(ring: current, load: Words(word)) to config.order }
+  on Multicast(payload) { send Carry(ring: current, load: Plain(payload)) to config.order }
+  on Ordered(load, from) {
+    match load {
+      Words(word) => emit Told(word, from: from)
+      Plain(payload) => emit Deliver(payload, from: from)
+    }
+  }
+  on Formed(ring, along, members) {
+    current := ring
+    emit Transitional(ring, members: along)
+    emit Regular(ring, members: members)
+    if self in config.stragglers { emit Told(word: Claim({}), from: self) }
+    let votes = size(members) + size(members & config.heavy)
+    emit QuorumChanged(
+      quorate: votes >= config.quorum,
+      members: members,
+      total: votes,
+      quorum: config.quorum,
+      expected: 2 * config.quorum - 1
+    )
+    emit SyncDone(ring)
+    if self in config.stragglers { emit Told(word: Claim({}), from: self) }
+  }
+  on Straggle {
+    emit Straggling(now: true)
+    emit Told(word: Claim({}), from: self)
+    emit Deliver(payload: Note(0), from: self)
+    emit Straggling(now: false)
+  }
+}
+
+/// A process that never says the same twice.
+machine SatelliteTalker {
+  durable {
+    said: int = 0
+  }
+  on Speak {
+    said := said + 1
+    emit Multicast(payload: Note(said))
+  }
+}
+
+stack ModelParents = OrderPort, SatelliteTalker, Parent
+stack ModelSatellites = SatelliteTalker, Satellite
+stack Orders = Order
+
+type Remark = { from: Node, id: int }
+
+/// A satellite has one bond after the other, also over restarts, and goes on in the order.
+monitor Bonds {
+  state {
+    bonds: map<Node, Place> = {}
+    reached: map<Node, Place> = {}
+  }
+  on Attached(parent, bond) at node {
+    assert later: comesLater(get(bonds, node), bond)
+    bonds[node] := bond
+  }
+  on Reached(place) at node {
+    assert onwards: comesLater(get(reached, node), place)
+    reached[node] := place
+  }
+  on crash at node { reached := reached - { node } }
+}
+
+/// What each satellite that is quorate shows its clients.
+monitor Forwarded {
+  state {
+    quorate: map<Node, RingQuorum> = {}
+  }
+  on QuorumForwarded(verdict) at node {
+    quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }
+  }
+  on crash at node { quorate := quorate - { node } }
+}
+
+fn comesLater(old: Place?, new: Place): bool = match old {
+  None => true
+  Some(o) =>
+    o.ring.seq < new.ring.seq
+      or o.ring.seq == new.ring.seq and o.ring.rep < new.ring.rep
+      or o.ring == new.ring and o.index < new.index
+}
+
+/// What satellites hear of each other.
+monitor Beyond {
+  state {
+    /// What each node heard, the latest last.
+    heard: map<Node, list<Remark>> = {}
+    satellites: set<Node> = {}
+    /// Who was told that something is missing, and who has heard nothing since that, or since it started anew.
+    missing: set<Node> = {}
+    unsure: set<Node> = {}
+  }
+  on Attached at node { satellites := satellites + { node } }
+  on Missed at node {
+    missing := missing + { node }
+    unsure := unsure + { node }
+  }
+  on crash at node {
+    unsure := unsure + { node }
+    // Its clients are others now.
+    if node not in satellites { heard := heard - { node } }
+  }
+  on Deliver(payload, from) at node {
+    when payload is Note(id) else "of process groups"
+    let now = Remark(from: from, id: id)
+    let mine = get(heard, node) ?? []
+    assert once: now not in toSet(mine)
+    // What one satellite says is heard in its order.
+    assert inOrder: forall x in toSet(mine): x.from == from implies x.id < id
+    // Between two things that a satellite hears nobody heard a third, unless it was told that something is missing.
+    assert unbroken:
+      node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)
+    heard[node] := append(mine, now)
+    unsure := unsure - { node }
+  }
+}
+
+/// Whoever heard both heard one right after the other, and nothing before what was the first.
+fn follows(all: list<Remark>, one: Remark?, next: Remark): bool =
+  next not in toSet(all)
+    or match one {
+      None => before(all, next) == []
+      Some(o) => o not in toSet(all) or last(before(all, next)) == Some(o)
+    }
+
+/// As long as parents remember enough, nothing is missing, whoever dies.
+monitor Whole {
+  on Missed at node { assert whole: false }
+}
+
+fn own(n: Node, all: list<Remark>): list<Remark> = [x for x in all where x.from == n]
+
+/// Three parents and two satellites: a parent dies, or its connection to a satellite breaks.
+model SatelliteRules {
+  nodes parents: 3 of ModelParents { OrderPort { order: 6, quorum: 2 }, Parent { satellites: { 4: [1], 5: [2] } } }
+  nodes satellites: 2 of ModelSatellites
+  nodes order: 1 of Orders { all: { 1, 2, 3 } }
+  world {
+    links stream, notice Lost
+    crashes <= 1
+    operator Speak at { 4 } <= 1
+    timers early <= 0
+  }
+  monitors Bonds, Forwarded, Beyond, Whole
+  begins adopted: forall p in parents: forall s in satellites: s.phase == Bound and s.last is Some(_)
+  within ring: forall o in order: o.up
+  /// At the same sequence number all parents have the same state.
+  always agreed:
+    forall a, b in parents:
+      a.phase == Acting and b.phase == Acting and a.Parent.ring == b.Parent.ring and a.index == b.index
+        implies a.known == b.known
+  /// A parent holds a satellite only by a claim that was delivered to the parent itself.
+  always claimed:
+    forall p in parents:
+      forall s, session in p.sessions:
+        p.phase == Acting
+          implies p.known[s].whose
+            in { Claimed(parent: p.id, bond: session.bond), Held(parent: p.id, bond: session.bond) }
+  /// Only a quorate node remains a parent.
+  always quorate: forall p in parents: p.phase == Acting and p.sessions != {} implies size(p.Parent.members) >= 2
+  /// A satellite retains each message that it sent until it is delivered back.
+  always kept: forall s in satellites: size(s.owed) + size(own(s.id, get(Beyond.heard, s.id) ?? [])) >= s.count
+  /// A satellite without a parent is not quorate.
+  always isolated: forall s in satellites: s.id in keys(Forwarded.quorate) implies s.phase == Bound
+  /// A satellite is quorate only with a ring that had quorum.
+  always ofQuorateRing: forall _, verdict in Forwarded.quorate: size(verdict.members) >= 2
+  /// A satellite that has a parent and knows the parent's ring is quorate.
+  always regains:
+    forall s in satellites:
+      s.up and s.phase == Bound and s.latest == s.bond.ring implies s.id in keys(Forwarded.quorate)
+  /// A parent hands news only to those that the order has given it, and to none without quorum.
+  always serves:
+    forall p in parents:
+      forall s in p.open:
+        p.phase == Waiting
+          or p.phase == Acting and p.known[s].whose is Held(_, _) and parentOf(p.known[s].whose) == Some(p.id)
+  /// No ring and no quorum counts a satellite.
+  always uncounted: forall _, verdict in Forwarded.quorate: no s in satellites: s.id in verdict.members
+  /// A parent keeps a bounded history, and has a bounded number of claims under way.
+  always bounded:
+    forall p in parents: size(p.news) <= p.Parent.config.history and size(p.pending) <= p.Parent.config.window
+  sometimes moved: exists s in satellites: s.parent == Some(3) and s.last is Some(_)
+}
+
+/// All that is asked of them.
+model Satellites32 of SatelliteRules {
+  expect holds, distinct 116_819
+}
+
+/// A parent is cut off from the others, and still has its satellites for a while: without quorum it keeps none.
+model SatellitesPart of Satellites32 {
+  world {
+    crashes <= 0
+    operator Part(alone in { 1 }) at order <= 1
+  }
+  /// Two nodes that both consider themselves the parent do so by different claims.
+  always oneBond:
+    forall a, b in parents:
+      forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].bond != mine.bond
+  expect holds, distinct 52_193
+}
+
+/// A connection breaks.
+model SatellitesCut of Satellites32 {
+  world { crashes <= 0  cuts <= 1 }
+  within ring: forall p in parents: forall o in order: connected(p, o)
+  expect holds, distinct 33_918
+}
+
+/// A satellite starts anew.
+model SatellitesReboot of Satellites32 {
+  world { crashes <= 0  reboots <= 1 }
+  within ring: forall p in parents: forall o in order: connected(p, o)
+  sometimes moved: exists s in satellites: s.life == 2 and s.last is Some(_)
+  expect holds, distinct 787_459
+}
+
+/// Whoever loses its parent gets another.
+model SatellitesAdopted of Satellites32 {
+  world {
+    operator Speak at { 4 } <= 0
+  }
+  fair weak deliver
+  always eventually adopted: forall s in satellites: s.up implies s.phase == Bound and s.id in keys(Forwarded.quorate)
+  expect holds, distinct 7_506
+}
+
+/// Parents remember one thing: what is missing is told.
+model SatellitesForget of Satellites32 {
+  nodes parents { Parent { history: 1 } }
+  world {
+    crashes <= 0
+    operator Speak at { 4 } <= 2
+    operator Part(alone in { 1, 2 }) at order <= 1
+  }
+  monitors Bonds, Forwarded, Beyond
+  sometimes told: Beyond.missing != {}
+  expect holds, distinct 1_340_872
+}
+
+/// A process on a parent speaks while its ring comes and goes.
+model SatellitesHear of SatellitesPart {
+  nodes parents { OrderPort { order: 5 }, Parent { satellites: { 4: [1] } } }
+  nodes satellites: 1
+  world {
+    operator Speak at { 2 } <= 2
+    operator Part(alone in { 1, 2, 3 }) at order <= 1
+  }
+  monitors Bonds, Forwarded, Beyond
+  sometimes moved: exists s in satellites: s.parent == Some(2) and s.last is Some(_)
+  expect holds, distinct 116_871
+}
+
+/// The same over two rings in a row, with two parents of which the second has quorum alone.
+model SatellitesHearTwice of SatellitesHear {
+  nodes parents: 2 { OrderPort { order: 4, heavy: { 2 } }, Parent { satellites: { 3: [1] } } }
+  nodes order { all: { 1, 2 } }
+  world {
+    operator Part(alone in { 1 }) at order <= 1
+    operator Reunite at order <= 1
+  }
+  always quorate: forall p in parents: p.phase == Acting and p.sessions != {} implies 2 in p.Parent.members
+  always ofQuorateRing: forall _, verdict in Forwarded.quorate: 2 in verdict.members
+  expect holds, distinct 2_334_815
+}
+
+/// One parent after the other is apart from the others: claims overtake each other.
+model SatellitesTwice of SatellitesPart {
+  world {
+    operator Speak at { 4 } <= 0
+    operator Part(alone in { 1, 3 }) at order <= 2
+  }
+  monitors Bonds, Forwarded, Beyond
+  expect holds, distinct 412_143
+}
+
+/// All parents restart, and know nothing: what a satellite says again is not delivered again, and it is heard from then on.
+model SatellitesRestart of SatelliteRules {
+  nodes parents: 1 { OrderPort { order: 4, quorum: 1, rejoins: true }, Parent { satellites: { 2: [], 3: [] } } }
+  nodes order { all: { 1 } }
+  world {
+    crashes <= 0
+    reboots <= 1
+    operator Speak at { 2 } <= 2
+  }
+  monitors Bonds, Forwarded, Beyond
+  within ring: forall o in order: o.highest <= 2 and o.rings != {} or exists p in parents: p.phase == Waiting
+  within steady: forall s in satellites: s.life == 1
+  always quorate: true
+  always ofQuorateRing: true
+  sometimes moved: Beyond.missing != {}
+  fair weak deliver
+  always eventually heard: forall s in satellites: s.owed == []
+  expect holds, distinct 6_799
+}
+
+/// A broken connection keeps a saying from its sender, but not from the other satellite; then all parents restart.
+model SatellitesRetold of SatellitesRestart {
+  world {
+    cuts <= 1
+    operator Speak at { 2 } <= 1
+  }
+  within linked:
+    forall p in parents:
+      p.index <= 9 and (forall s in satellites: s.id == 2 or connected(p, s)) and forall o in order: connected(p, o)
+  always eventually heard: true
+  expect holds, distinct 75_867
+}
+
+/// All of it together, for walks.
+model SatellitesStorm of SatelliteRules {
+  world {
+    crashes <= 2
+    restarts
+    cuts <= 2
+    operator Speak at satellites <= 3
+    operator Part(alone in { 1, 2, 3 }) at order <= 2
+  }
+  monitors Bonds, Forwarded, Beyond
+  within ring: forall p in parents: forall o in order: o.up and connected(p, o)
+}

@@ -1,0 +1,62 @@
+/// The two sites of `sites`, with the real controller stack on the one node of site 1. Node 6 is its ring.
+
+use cluster/controller: Controller, Answer, Ask, Order, TicketStopped
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/replication: Replicator
+use cluster/ticket-requests: ticketOrder, entryAfter, answersStopped
+use ticket/ticket: ShutDown
+use cluster/models/cibs: sized, ticketed
+use cluster/models/world: RoomPort, FragileDisk, Trials, Rooms
+use ticket/models/sites: SitesKill, CibWrite, CibStopped, ProcessEnds
+
+/// The request `resources-ticket` on a node's control socket.
+machine TicketRequests {
+  state {
+    requests: int = 0
+    /// The call that waits for its order, and that order.
+    call: int = 0
+    order: Order? = None
+    vacant: bool = false
+  }
+  on CibWrite(wish, validFor, call: theirs) from member {
+    let next = ticketOrder("shop", not wish is Stop, wish is Standby, Some(validFor))
+    call := theirs
+    order := Some(next)
+    requests := requests + 1
+    if entryAfter(next) == Some(false) { vacant := false }
+    emit Ask(id: requests, order: next)
+  }
+  on TicketStopped { vacant := true }
+  on Answer(id, done) {
+    when order is Some(it) and done and id == requests else "the member times out"
+    send CibStopped(call, stopped: answersStopped(it, Some(vacant)) ?? false) to 1
+    order := None
+  }
+}
+
+stack ControlledSite = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
+  TicketRequests
+
+/// The owner's member gets SIGTERM, and may be killed before or during the handover.
+model SitesController of SitesKill {
+  nodes here: 1 of ControlledSite {
+    RoomPort { room: 6, quorum: 1 },
+    Controller { initial: ticketed(sized(1), "stop") with { hosts: { 4: 0 } } }
+  }
+  nodes there: 1
+  nodes room: 1 of Rooms
+  world {
+    operator ShutDown at first <= 1
+    gone after ProcessEnds
+    schedule {
+      crash 1
+    }
+  }
+  begins granted: (forall n in here: n.doing is Some(_)) and forall n in first: n.granted and n.asked == None
+  sometimes runs: exists n in here: n.active
+  within renewals: forall n in here: n.requests <= 7
+  expect holds, distinct 43_105
+}

@@ -1,0 +1,74 @@
+/// Turns what the cluster of a site says about itself into signals for the other machines of a member: the partition of its node, a
+/// manual grant that the member has forgotten, and the lease and settings that a floating member inherits.
+
+use ticket/ticket: GrantFound, Resume, WriteTicket
+use ticket/bids: Bid
+use ticket/candidacy: Partition, PartitionIs, Restore, canRun
+use ticket/cib-writer: Shutdown, absenceBy
+
+/// A grant in the cluster. A Muster node times its lease itself, and does not say how much is left.
+type ClusterGrant = { remaining: duration? }
+type ClusterSurvey = { partition: Partition, grant: ClusterGrant? }
+
+/// What a floating member keeps in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest term with
+/// an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
+type StoredSettings = {
+  bid: Bid?,
+  attributes: map<text, text>,
+  revoked: int?,
+  revoking: bool,
+  inUse: bool,
+  lastOwned: int?,
+  granted: bool
+}
+
+/// From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
+signal ClusterSurveyed(survey: ClusterSurvey?, shutdown: Shutdown? = None)
+/// From the host, once, at the start of a floating member.
+signal TakeOver(survey: ClusterSurvey, settings: StoredSettings)
+
+/// Longer than any lease. `Ticket` shortens it to `expire`.
+const unknownLease: duration = 1_000h
+
+machine SiteSurvey {
+  config {
+    manual: bool = false
+    /// Whether to look for a manual grant. It never expires, so a member without its state must find it, however long its node is down.
+    searches: bool = false
+  }
+  state {
+    searching: bool = config.searches
+  }
+
+  on ClusterSurveyed(survey, shutdown) {
+    match survey {
+      None => emit PartitionIs(partition: None, leftActive: absenceBy(shutdown, true) == LeftActive)
+      Some(it) => {
+        emit PartitionIs(partition: Some(it.partition))
+        when searching and canRun(it.partition) else "only a quorate partition knows all grants"
+        searching := false
+        if it.grant != None { emit GrantFound(term: 0, validFor: 0s) }
+      }
+    }
+  }
+  /// A survey in progress could otherwise bring back a grant that is revoked meanwhile.
+  on WriteTicket(granted) {
+    if granted { searching := false }
+  }
+
+  on TakeOver(survey, settings) {
+    let validFor = match survey.grant {
+      Some(grant) => if config.manual then unknownLease else grant.remaining ?? unknownLease
+      None => if config.manual and settings.granted then unknownLease else 0s
+    }
+    emit PartitionIs(partition: Some(survey.partition))
+    emit Restore(bid: settings.bid, attributes: settings.attributes)
+    emit Resume(
+      term: settings.revoked ?? settings.lastOwned ?? -1,
+      revoked: settings.revoked != None,
+      revoking: settings.revoking,
+      validFor: validFor,
+      inUse: settings.inUse
+    )
+  }
+}

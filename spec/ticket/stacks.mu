@@ -1,0 +1,11 @@
+/// What a site or an arbitrator runs for each ticket.
+
+use ticket/ticket: Ticket
+use ticket/candidacy: Candidacy
+use ticket/cib-writer: TicketWriter
+use ticket/forwarder: Forwarder
+use ticket/manual: ManualTicket
+use ticket/site-status: SiteSurvey
+
+stack TicketMember = Ticket, Candidacy, Forwarder, TicketWriter, SiteSurvey
+stack ManualMember = ManualTicket, Candidacy, Forwarder, TicketWriter, SiteSurvey
