@@ -1,5 +1,5 @@
 import type { WriteTicket } from '../../../gen/ticket.ts'
-import { inMaintenance, isQuorate } from './beliefs.ts'
+import { inMaintenance, isQuorate } from './daemon-state.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
 import { faultOn, type Machine, memberOf, runs, type Site, type World } from './world.ts'

@@ -1,6 +1,6 @@
 import type { Json } from '../../trace/values.ts'
-import { ticketAt } from './beliefs.ts'
 import { editedCib, type Version } from './cib.ts'
+import { ticketAt } from './daemon-state.ts'
 import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'

@@ -10,7 +10,7 @@ import { replicationService } from '../../runtime/tickets/replication/service.ts
 import { nodeSiteCib } from '../../runtime/tickets/replication/site-cib.ts'
 import { viewOf } from '../../runtime/tickets/view.ts'
 import { decrypted } from '../../trace/encrypted.ts'
-import { clusterAt } from './beliefs.ts'
+import { clusterAt } from './daemon-state.ts'
 import { folders, type Machine, runs, type Site, violate, type World } from './world.ts'
 
 /** The replication of a site's member, which accepts copies and sends each change. */

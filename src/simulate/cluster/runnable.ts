@@ -3,7 +3,7 @@ import { down, present } from '../../../gen/cluster/peers.ts'
 import { decided, stepsIn } from '../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
-import { clusterAt } from './beliefs.ts'
+import { clusterAt } from './daemon-state.ts'
 import { type Machine, runs, type Site } from './world.ts'
 
 export interface Demand {
