@@ -15,9 +15,9 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
     random: () => machine.r.next() / 2 ** 32,
     writePidFile: () => undefined,
     find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
-    spawn: async (program, leash) => {
-      if (leash.signal.aborted || !process.alive) return { kind: 'cancelled', stuck: false }
-      return run(world, process, leash, behaviourOf(program, leash.until - clock.now()))
+    spawn: async (program, control) => {
+      if (control.signal.aborted || !process.alive) return { kind: 'cancelled', stuck: false }
+      return run(world, process, control, behaviourOf(program, control.until - clock.now()))
     },
   }
 
@@ -31,22 +31,22 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
 function run(
   world: World,
   process: Process,
-  leash: RunControl,
-  { recurring, hinders, stops, probes = false, steps }: Behaviour,
+  control: RunControl,
+  { recurring, faultyResource, isStop, isProbe = false, steps }: Behaviour,
 ): Promise<Outcome> {
   const { machine } = process
-  const { clock } = leash.system
+  const { clock } = control.system
   return new Promise(resolve => {
     const cancel = (): void => {
-      if (stops && process.alive && process.leaving && !process.host?.halted())
+      if (isStop && process.alive && process.terminating && !process.host?.halted())
         violate(world, 'cleanShutdown', `${machine.name} exits in the middle of a stop`)
       end({ kind: 'cancelled', stuck: false })
     }
-    const timeout = leash.until - clock.now()
+    const timeout = control.until - clock.now()
     const agent: RunningAgent = {
       recurring,
-      hinders,
-      probes,
+      faultyResource,
+      isProbe,
       timeout,
       kill: () => end({ kind: 'killed', by: 'SIGKILL' }),
     }
@@ -56,7 +56,7 @@ function run(
       if (!machine.agents.delete(agent)) return
       if (!recurring) machine.busyAt = world.clock.now()
       cancelTimeout()
-      leash.signal.removeEventListener('abort', cancel)
+      control.signal.removeEventListener('abort', cancel)
       whenRunning(process, () => resolve(outcome))
     }
     function proceed(): void {
@@ -67,7 +67,7 @@ function run(
     }
 
     machine.agents.add(agent)
-    leash.signal.addEventListener('abort', cancel)
+    control.signal.addEventListener('abort', cancel)
     world.clock.at(world.clock.now() + machine.r.between(1, 10), proceed)
   })
 }

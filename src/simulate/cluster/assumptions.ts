@@ -2,7 +2,7 @@ import type { WriteTicket } from '../../../gen/ticket.ts'
 import { inMaintenance, isQuorate } from './daemon-state.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
-import { faultOn, type Machine, memberOf, runs, type Site, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, memberOf, type Site, type World } from './world.ts'
 
 /**
  * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
@@ -16,7 +16,7 @@ export interface Assumptions {
 }
 
 /** For a membership change, a fencing and a stop, with the timeouts of two-site setups. */
-const needed = 12_000
+const clearingTime = 12_000
 
 export function watchAssumptions(world: World): Assumptions {
   const { booth } = world.setup
@@ -24,17 +24,17 @@ export function watchAssumptions(world: World): Assumptions {
   if (!booth || !ticket || booth.manual) return { sample: () => undefined, excuses: () => false }
   const { now } = world.clock
   const records = world.machines.map(() => ({
-    hinderedAt: 0,
-    hadTimeAt: 0,
+    disruptedAt: 0,
+    clearableAt: 0,
     activatedAt: 0,
-    troubleAt: -ticket.expire,
+    renewalFailedAt: -ticket.expire,
     links: '',
   }))
   const recordOf = (machine: Machine) => records[machine.index] as (typeof records)[0]
   const leaseEnds = new Map<Site | undefined, number>()
   const handedOver = new Set<Machine>()
-  const disturb = ({ site }: Machine): void => {
-    for (const one of site?.machines ?? []) recordOf(one).hinderedAt = now()
+  const disrupt = ({ site }: Machine): void => {
+    for (const one of site?.machines ?? []) recordOf(one).disruptedAt = now()
   }
 
   /** A member that exits at its first SIGTERM answers for what its own machine still runs, also without a node there. */
@@ -45,8 +45,8 @@ export function watchAssumptions(world: World): Assumptions {
     const member = memberOf(site.machines[0] as Machine)
     if (handedOver.has(member)) return true
     return (
-      runs(member, 'booth') &&
-      world.machines.some(one => one.site !== site && runs(one, 'booth') && connected(world, member, one))
+      isRunning(member, 'booth') &&
+      world.machines.some(one => one.site !== site && isRunning(one, 'booth') && connected(world, member, one))
     )
   }
 
@@ -62,10 +62,10 @@ export function watchAssumptions(world: World): Assumptions {
         leaseEnds.set(machine.site, granted ? end : Math.min(now(), leaseEnds.get(machine.site) ?? 0))
       }
     },
-    started: ({ machine, unit }) => (unit === 'node' ? disturb(machine) : handedOver.delete(machine)),
+    started: ({ machine, unit }) => (unit === 'node' ? disrupt(machine) : handedOver.delete(machine)),
     exited: ({ machine, unit, exit }) => {
-      if (unit === 'node') disturb(machine)
-      else if (exit === 'stopped' && !booth.floating && (runs(machine, 'node') || hasDependent(machine)))
+      if (unit === 'node') disrupt(machine)
+      else if (exit === 'stopped' && !booth.floating && (isRunning(machine, 'node') || hasDependent(machine)))
         handedOver.add(machine)
     },
   })
@@ -73,22 +73,22 @@ export function watchAssumptions(world: World): Assumptions {
     sample: () => {
       for (const site of world.sites) {
         const links = site.machines
-          .flatMap(a => site.machines.map(b => runs(a, 'node') && connected(world, a, b)))
+          .flatMap(a => site.machines.map(b => isRunning(a, 'node') && connected(world, a, b)))
           .join()
         for (const machine of site.machines) {
           const record = recordOf(machine)
-          if (leaseEnds.get(site) && !canRenew(site)) record.troubleAt = now()
-          if (links !== record.links || !canBeCleared(world, machine)) record.hinderedAt = now()
-          if (now() - record.hinderedAt >= needed) record.hadTimeAt = now()
+          if (leaseEnds.get(site) && !canRenew(site)) record.renewalFailedAt = now()
+          if (links !== record.links || !canBeCleared(world, machine)) record.disruptedAt = now()
+          if (now() - record.disruptedAt >= clearingTime) record.clearableAt = now()
           record.links = links
         }
       }
     },
     excuses: machine => {
-      const { troubleAt, activatedAt, hadTimeAt } = recordOf(machine)
+      const { renewalFailedAt, activatedAt, clearableAt } = recordOf(machine)
       // The site has to get its time, as the fastest clock counts it.
       if (now() < (leaseEnds.get(machine.site) ?? 0) + 0.98 * ticket.acquireAfter) return false
-      return troubleAt > activatedAt - ticket.expire && hadTimeAt - needed < now() - ticket.acquireAfter
+      return renewalFailedAt > activatedAt - ticket.expire && clearableAt - clearingTime < now() - ticket.acquireAfter
     },
   }
 }
@@ -113,13 +113,13 @@ function canBeCleared(world: World, machine: Machine): boolean {
     !faults.some(isFencingFault) &&
     reachDevices(
       site,
-      machines.filter(one => runs(one, 'node') && isQuorate(one)),
+      machines.filter(one => isRunning(one, 'node') && isQuorate(one)),
     )
-  if (!runs(machine, 'node')) return fenceable
+  if (!isRunning(machine, 'node')) return fenceable
   const stopsInTime =
-    !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.hinders ?? ''))) &&
+    !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.faultyResource ?? ''))) &&
     !faults.some(one => one.kind === 'agent-fails' && (one.subject === undefined || booth?.dependents.has(one.subject)))
   // A node is fenced for a lost ticket only once a probe has found the resource there.
-  const probeIsLate = [...machine.agents].some(agent => agent.probes && booth?.dependents.has(agent.hinders ?? ''))
+  const probeIsLate = [...machine.agents].some(agent => agent.isProbe && booth?.dependents.has(agent.faultyResource ?? ''))
   return booth?.lossPolicy === 'fence' ? fenceable && !probeIsLate : stopsInTime
 }

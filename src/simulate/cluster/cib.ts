@@ -23,8 +23,8 @@ export interface Primitive {
   /** The outermost group or clone around it, or itself. */
   readonly top: string
   /** `clone-max` and `promoted-max`. */
-  readonly mostActive: number
-  readonly mostPromoted: number
+  readonly cloneMax: number
+  readonly promotedMax: number
   /** A recurring monitor watches it in each of its roles. */
   readonly monitored: boolean
 }
@@ -44,8 +44,8 @@ export function factsOf(site: SiteSetup): CibFacts {
     )
     primitives.set(entry.name, {
       ...{ agent: entry.type, top: top.name },
-      mostActive: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
-      mostPromoted: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
+      cloneMax: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
+      promotedMax: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
       monitored:
         monitors.some(one => one.role !== promoted) &&
         (!meta.get('promotable')?.truth || monitors.some(one => one.role === promoted)),
@@ -80,7 +80,7 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
   const mentions = ({ attributes, children }: Tag): boolean =>
     Object.values(attributes).some(value => deleted.has(value)) || children.some(mentions)
 
-  function added({ name, attributes }: Tag): Tag[] {
+  function additionsTo({ name, attributes }: Tag): Tag[] {
     if (name === 'crm_config')
       return [pairs('cluster_property_set', id, { 'maintenance-mode': String(scope === 'cluster') })]
     if (name === 'node' && scope === 'node' && attributes.uname === maintained)
@@ -91,13 +91,13 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     if (edit?.how === 'disable') return [pairs('meta_attributes', id, { 'target-role': 'Stopped' })]
     return edit?.how === 'reconfigure' ? [pairs('instance_attributes', id, { simulated: id })] : []
   }
-  function stays(child: Tag, parent: string): boolean {
+  function isKept(child: Tag, parent: string): boolean {
     if (parent === 'cluster_property_set') return child.attributes.name !== 'maintenance-mode'
     if (parent === 'resources') return !deleted.has(child.attributes.id)
     return parent === 'constraints' ? !mentions(child) : child.name !== 'status'
   }
   function rewritten(one: Tag): Tag {
-    const children = one.children.filter(child => stays(child, one.name))
+    const children = one.children.filter(child => isKept(child, one.name))
     if (one.name === 'configuration' && !children.some(child => child.name === 'crm_config'))
       children.push(tag('crm_config'))
     if (scope === 'resource' && one.attributes.id === primitives.get(maintained)?.top)
@@ -105,7 +105,7 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     const retyped =
       edit?.how === 'change-agent' && one.attributes.id === edit.resource && one.attributes.class === 'ocf'
     return tag(one.name, { ...one.attributes, ...(retyped && { type: id }) }, [
-      ...added(one),
+      ...additionsTo(one),
       ...children.map(rewritten),
     ])
   }

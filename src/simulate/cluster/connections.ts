@@ -21,7 +21,7 @@ interface Connection {
 
 const latency = 1
 /** Without a reset from the other end, only missing heartbeats tell. */
-const silence = 15_000
+const heartbeatTimeout = 15_000
 
 export function createConnections(world: World): Connections {
   const { clock } = world
@@ -33,11 +33,11 @@ export function createConnections(world: World): Connections {
     if (!ends.has(process)) ends.set(process, new Map())
     return ends.get(process) as Map<NodeId, Connection>
   }
-  function later(ms: number, at: Process | undefined, act: (at: Process) => void): void {
-    if (at) clock.at(clock.now() + ms, () => whenRunning(at, () => act(at)))
+  function deliverAfter(ms: number, at: Process | undefined, action: (at: Process) => void): void {
+    if (at) clock.at(clock.now() + ms, () => whenRunning(at, () => action(at)))
   }
-  function notice(connection: Connection, at: Process | undefined, peer: NodeId, ms: number): void {
-    later(ms, at, process => {
+  function reportLost(connection: Connection, at: Process | undefined, peer: NodeId, ms: number): void {
+    deliverAfter(ms, at, process => {
       if (endsOf(process).get(peer) !== connection) return
       endsOf(process).delete(peer)
       process.host?.sendSignal(rec({ kind: 'Lost', peer }))
@@ -46,13 +46,13 @@ export function createConnections(world: World): Connections {
   function end(connection: Connection, ms: number): void {
     connection.broken = true
     unbroken.delete(connection)
-    notice(connection, connection.parent, connection.to.nodeid, ms)
-    notice(connection, connection.satellite, connection.parent.machine.nodeid, ms)
+    reportLost(connection, connection.parent, connection.to.nodeid, ms)
+    reportLost(connection, connection.satellite, connection.parent.machine.nodeid, ms)
   }
   function check(connection: Connection): void {
     const { parent, satellite, to, broken } = connection
     if (broken) return
-    if (!parent.machine.on || !to.on || parted(world, parent.machine, to)) end(connection, silence)
+    if (!parent.machine.on || !to.on || isPartitioned(world, parent.machine, to)) end(connection, heartbeatTimeout)
     else if (!parent.alive || !satellite?.alive) end(connection, 2 * latency)
   }
   function open(parent: Process, to: Machine): void {
@@ -63,7 +63,7 @@ export function createConnections(world: World): Connections {
     endsOf(parent).set(to.nodeid, connection)
     unbroken.add(connection)
     check(connection)
-    if (!connection.broken) later(latency, satellite, at => endsOf(at).set(parent.machine.nodeid, connection))
+    if (!connection.broken) deliverAfter(latency, satellite, at => endsOf(at).set(parent.machine.nodeid, connection))
   }
 
   return {
@@ -76,7 +76,7 @@ export function createConnections(world: World): Connections {
       check(connection)
       const { nodeid } = from.machine
       if (!connection.broken)
-        later(latency, from === connection.parent ? connection.satellite : connection.parent, at => {
+        deliverAfter(latency, from === connection.parent ? connection.satellite : connection.parent, at => {
           if (endsOf(at).get(nodeid) === connection) at.host?.deliver(nodeid, message)
         })
       if (message.kind !== 'Release') return
@@ -86,7 +86,7 @@ export function createConnections(world: World): Connections {
   }
 }
 
-function parted({ faults }: World, one: Machine, other: Machine): boolean {
+function isPartitioned({ faults }: World, one: Machine, other: Machine): boolean {
   for (const { kind, on } of faults)
     if (kind === 'partition' && on.includes(one.name) !== on.includes(other.name)) return true
   return false

@@ -6,7 +6,7 @@ import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
 import { isQuorate } from './daemon-state.ts'
 import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
-import { faultOn, type Machine, memberOf, type Process, runs, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, memberOf, type Process, type World } from './world.ts'
 
 /** Feeds the monitor of `spec/ticket/convergence.mu`. */
 export interface Convergence {
@@ -27,7 +27,7 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
   /** Members that have seen their cluster with quorum, or were told by the operator to own the ticket. */
   const responsible = new WeakSet<Process>()
   const hosts = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
-  const hasCluster = (machine: Machine): boolean => runs(machine, 'node') && isQuorate(machine)
+  const hasCluster = (machine: Machine): boolean => isRunning(machine, 'node') && isQuorate(machine)
 
   world.observers.push({
     handlerFor: (process, kind) => (kind === 'Answered' ? () => void responsible.add(process) : undefined),
@@ -35,7 +35,7 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
 
   function members(): Member[] {
     return hosts.map(memberOf).flatMap(machine => {
-      const status = runs(machine, 'booth') && (machine.processes.get('booth')?.daemon?.status() as MemberStatus)
+      const status = isRunning(machine, 'booth') && (machine.processes.get('booth')?.daemon?.status() as MemberStatus)
       return status ? [{ machine, status: status.tickets[0] as TicketStatus }] : []
     })
   }
@@ -62,9 +62,9 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
       up.filter(({ machine, status }) => machine.site && hasCluster(machine) && status.bid?.value !== 0),
     )
     const serving = idsOf(up.filter(({ status }) => status.committed))
-    const inUse = operator.granted() && !oracle.forgot('booth') && !booth?.manual && !up.some(mustKeep)
+    const inUse = operator.granted() && !oracle.stateLost('booth') && !booth?.manual && !up.some(mustKeep)
     if (!overdue) return agreeOnOwner(owners) && isServed(inUse, able, serving)
-    oracle.tell(rec({ kind: 'TicketSettled', owners, inUse, able, serving }), () =>
+    oracle.sendSignal(rec({ kind: 'TicketSettled', owners, inUse, able, serving }), () =>
       up.map(({ machine, status }) => `${machine.name} names ${status.leader ?? 'nobody'}`).join(', '),
     )
     return true

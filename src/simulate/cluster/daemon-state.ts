@@ -7,7 +7,7 @@ import type { MemberStatus } from '../../runtime/tickets/member.ts'
 import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { maintenanceMark } from './cib.ts'
-import { type Machine, runs, type Site } from './world.ts'
+import { isRunning, type Machine, type Site } from './world.ts'
 
 /* All that the simulation reads from the daemons' own state. Where a resource runs is never among it. */
 
@@ -54,6 +54,6 @@ export function attributesWritten({ processes, nodeid }: Machine): boolean {
 
 /** At the member of this site, if that runs beside a running node. */
 export function ticketAt({ machines }: Site): TicketStatus | undefined {
-  const member = machines.find(one => runs(one, 'booth') && runs(one, 'node'))
+  const member = machines.find(one => isRunning(one, 'booth') && isRunning(one, 'node'))
   return (member?.processes.get('booth')?.daemon?.status() as MemberStatus | undefined)?.tickets[0]
 }

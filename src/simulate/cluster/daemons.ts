@@ -56,7 +56,7 @@ export function supervisor(world: World, spec: Spec): () => void {
     })),
   )
   const satellite: Start = process => {
-    inherit(process.machine)
+    cleanUpPredecessor(process.machine)
     return startSimulatedSatellite(world, spec, connections, process, optionsOf(world, process, new Map()))
   }
   for (const machine of world.satellites) units.push({ machine, unit: 'node', start: satellite })
@@ -79,7 +79,7 @@ export function supervisor(world: World, spec: Spec): () => void {
         now >= machine.notBefore[unit] &&
         !keptDown(world, machine, unit)
       )
-        void live(world, { machine, unit, alive: true, hangUps: new Set() }, start)
+        void runDaemon(world, { machine, unit, alive: true, hangUps: new Set() }, start)
     }
   }
 }
@@ -91,7 +91,7 @@ function runFloating(world: World, spec: Spec): void {
     role: (machine, resource, promoted, active) => {
       if (resource !== memberResource || promoted) return
       if (!active) endProcess(world, machine.processes.get('booth'))
-      else void live(world, { machine, unit: 'booth', alive: true, hangUps: new Set() }, starts.get(machine) as Start)
+      else void runDaemon(world, { machine, unit: 'booth', alive: true, hangUps: new Set() }, starts.get(machine) as Start)
     },
   })
 }
@@ -102,7 +102,7 @@ export function keptDown({ faults }: World, { name }: Machine, unit: Unit): bool
   )
 }
 
-async function live(world: World, process: Process, start: Start): Promise<void> {
+async function runDaemon(world: World, process: Process, start: Start): Promise<void> {
   const { machine, unit } = process
   machine.processes.set(unit, process)
   for (const one of world.observers) one.started?.(process)
@@ -149,7 +149,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: wholeMachines.map(spec) }
     : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
-  const node = accepted(
+  const node = nodeOrThrow(
     configureNode(stack, machine.nodeid, {
       ...(isParent && { Parent: parentConfigOf(world) }),
       ...machineConfigs(conf),
@@ -162,7 +162,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
-    inherit(machine)
+    cleanUpPredecessor(machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
     const { port } = conf.totem
@@ -170,14 +170,14 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   }
 }
 
-function inherit(machine: Machine): void {
-  forgetUnrecorded(machine)
+function cleanUpPredecessor(machine: Machine): void {
+  dropUnrecordedDefinitions(machine)
   // A real daemon finds them in its folder `in-flight`.
   for (const orphan of machine.agents) orphan.kill()
 }
 
 /** A daemon answers only for those resources of the last one whose record has reached the disk. */
-function forgetUnrecorded({ disk, definitions }: Machine): void {
+function dropUnrecordedDefinitions({ disk, definitions }: Machine): void {
   const file = `${folders.node}/active-resources.json`
   let names: unknown[] = []
   try {
@@ -200,7 +200,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const nodes = new Map(
     conf.tickets.map(one => [
       one.name,
-      accepted(
+      nodeOrThrow(
         ticketNode(spec, conf, one, self, {
           keeps: 'Registry',
           reports: Boolean(machine.site),
@@ -237,7 +237,7 @@ function handlerOf(world: World, machine: Machine, clock: Clock): RunHandler {
     })
 }
 
-function accepted(made: { readonly node: Node } | { readonly refused: readonly string[] }): Node {
-  if ('refused' in made) throw new ConfigurationError(made.refused.join('; '))
-  return made.node
+function nodeOrThrow(configured: { readonly node: Node } | { readonly refused: readonly string[] }): Node {
+  if ('refused' in configured) throw new ConfigurationError(configured.refused.join('; '))
+  return configured.node
 }

@@ -23,8 +23,8 @@ export function drawFencing(r: Random, names: readonly string[], ring: readonly 
     const wired = { plugs: plugged(names), supplies: bothSupplies, lists: true, ...wiring }
     switches.set(id, wired)
     const type = wired.lists ? 'fence_simulated' : 'fence_simulated_status'
-    const told = pairs('instance_attributes', id, { ip: id, ...parameters })
-    devices.push(tag('primitive', { id, class: 'stonith', type }, [told, ...meta]))
+    const attributes = pairs('instance_attributes', id, { ip: id, ...parameters })
+    devices.push(tag('primitive', { id, class: 'stonith', type }, [attributes, ...meta]))
   }
   function level(index: number, devices: string): void {
     for (const target of names) levels.push(tag('fencing-level', { id: `${target}-${index}`, target, index, devices }))

@@ -45,8 +45,8 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   const faults = main.facts.tickets.map((subject): Fault => ({ at: 3000, kind: 'grant', on, subject, ms: 0 }))
   faults.push(...drawBackground(r, main, duration))
   // Bursts hit the recovery from the fault before; long gaps let it complete.
-  const calm = r.pick([12_000, 25_000, 50_000])
-  const gap = (): number => r.between(0, r.pick([20, 1000, 5000, calm, calm]))
+  const longGap = r.pick([12_000, 25_000, 50_000])
+  const gap = (): number => r.between(0, r.pick([20, 1000, 5000, longGap, longGap]))
   const triggered = r.pick([0, 0.2, 0.5])
   for (let at = r.between(r.pick([0, 8000, 8000]), 15_000); at < duration; at += gap()) {
     const drawn = drawFault(r, at, r.pick(swarm), r.chance(0.6) ? main : r.pick(targets))
@@ -54,16 +54,16 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
     faults.push(...drawn.map(one => ({ ...one, ...when })))
   }
   for (const fault of [...faults])
-    faults.push(...drawCompanions(r, fault, targets.find(one => one.names.includes(fault.on[0] ?? '')) ?? main))
+    faults.push(...drawRelatedFaults(r, fault, targets.find(one => one.names.includes(fault.on[0] ?? '')) ?? main))
   faults.push(...drawRegistry(r.fork(1), setup, duration))
   faults.push(...drawSatellites(r.fork(2), setup, duration))
   faults.push(...drawOnRemotes(r.fork(3), setup, main, duration))
   faults.push(...drawSiteFaults(r.fork(4), setup, duration), ...drawDrains(r.fork(5), setup, duration))
-  return faults.filter(one => !changesCopy(setup, one)).sort((a, b) => a.at - b.at)
+  return faults.filter(one => !editsReplicated(setup, one)).sort((a, b) => a.at - b.at)
 }
 
 /** The checks of the operator's changes follow each site's own CIB, so replicated resources are changed only by `edit`. */
-function changesCopy({ booth }: Setup, { kind, subject }: Fault): boolean {
+function editsReplicated({ booth }: Setup, { kind, subject }: Fault): boolean {
   return (
     booth?.replicated === true && ['replace', 'maintenance'].includes(kind) && ['shop', replica].includes(subject ?? '')
   )
@@ -117,7 +117,7 @@ function drawRegistry(r: Random, { booth, sites }: Setup, duration: number): Fau
 }
 
 /** What tends to come along: maintenance is for restarting a daemon, a change gets corrected, and a site is cut off while it is busy. */
-function drawCompanions(r: Random, fault: Fault, { sites, names, facts }: Targets): Fault[] {
+function drawRelatedFaults(r: Random, fault: Fault, { sites, names, facts }: Targets): Fault[] {
   const { at, kind, on, ms = 0 } = fault
   if (facts.primitives.size === 0 || r.chance(0.5)) return []
   const subject = r.pick([...facts.primitives.keys()])
@@ -146,17 +146,17 @@ function drawBackground(r: Random, { sites, names, victim }: Targets, duration: 
 
 function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, victim }: Targets): Fault[] {
   const members = [...sites.map(one => one[0] as string), arbitrator]
-  const ofBooth = sites.length > 1 && r.chance(0.65)
+  const hitsBooth = sites.length > 1 && r.chance(0.65)
   // A ticket fails over only after half a minute.
-  const span = (): number =>
-    ofBooth && r.chance(0.4) ? r.between(30_000, 60_000) : r.between(100, r.pick([2000, 10_000, 30_000, 60_000]))
-  const lasting = (): Pick<Fault, 'ms'> => (r.chance(0.25) ? {} : { ms: span() })
+  const drawLength = (): number =>
+    hitsBooth && r.chance(0.4) ? r.between(30_000, 60_000) : r.between(100, r.pick([2000, 10_000, 30_000, 60_000]))
+  const lasting = (): Pick<Fault, 'ms'> => (r.chance(0.25) ? {} : { ms: drawLength() })
   const node = r.pick([victim, r.pick(names)])
-  const machine = ofBooth ? r.pick([names[0] as string, r.pick(members)]) : node
-  const one = { at, kind, on: [machine], ms: span() }
+  const machine = hitsBooth ? r.pick([names[0] as string, r.pick(members)]) : node
+  const one = { at, kind, on: [machine], ms: drawLength() }
   const inSite = { ...one, on: [node] }
   const oneOrAll = { ...one, on: r.pick([names, [node]]) }
-  const unit = isDaemonFault(one) && { unit: ofBooth ? ('booth' as const) : ('node' as const) }
+  const unit = isDaemonFault(one) && { unit: hitsBooth ? ('booth' as const) : ('node' as const) }
   const resources = [...facts.primitives].filter(([, { monitored }]) => monitored || kind !== 'resource-dies')
   const withResource = (fault: Fault): Fault[] =>
     resources.length > 0 ? [{ ...fault, subject: r.pick(resources)[0] }] : []
@@ -164,7 +164,7 @@ function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, vic
     case 'kill':
     case 'sigterm':
     case 'power-off':
-      return (!ofBooth && r.chance(0.25) ? names : [machine]).map(name => ({
+      return (!hitsBooth && r.chance(0.25) ? names : [machine]).map(name => ({
         at,
         kind,
         on: [name],
@@ -177,10 +177,10 @@ function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, vic
     case 'clock-step':
       return [{ ...one, amount: r.pick([-1, 1]) * r.pick([2, 30, 3600]) }]
     case 'partition':
-      if (ofBooth) return [{ ...one, on: sites.find(site => site.includes(machine)) ?? [machine] }]
+      if (hitsBooth) return [{ ...one, on: sites.find(site => site.includes(machine)) ?? [machine] }]
       return [{ ...one, on: names.filter(name => name === machine || (names.length > 3 && r.chance(0.3))) }]
     case 'one-way-cut': {
-      const others = (ofBooth ? members : names).filter(name => name !== machine)
+      const others = (hitsBooth ? members : names).filter(name => name !== machine)
       return others.length > 0 ? [{ ...one, on: [machine, r.pick(others)] }] : []
     }
     case 'packet-loss':
@@ -188,7 +188,7 @@ function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, vic
     case 'agent-fails':
     case 'agent-slow':
     case 'agent-hangs': {
-      const fault = { ...oneOrAll, action: r.pick(actions), ms: r.pick([span(), 45_000]) }
+      const fault = { ...oneOrAll, action: r.pick(actions), ms: r.pick([drawLength(), 45_000]) }
       return r.chance(0.5) ? [fault] : withResource(fault)
     }
     case 'fencing-fails':
@@ -213,7 +213,7 @@ function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, vic
       if (facts.tickets.length === 0) return []
       const command = { at, kind, on: names.slice(0, 1), subject: r.pick(facts.tickets), ms: 0 }
       const grant: Fault = { ...command, kind: 'grant', on: r.pick(sites).slice(0, 1) }
-      return kind === 'grant' ? [grant] : [command, { ...grant, at: at + span() }]
+      return kind === 'grant' ? [grant] : [command, { ...grant, at: at + drawLength() }]
     }
     default:
       return [{ ...one, ...unit }]

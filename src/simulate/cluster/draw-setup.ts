@@ -39,9 +39,9 @@ export function drawSetup(r: Random): Setup {
   )
   const registry = r.fork(1)
   const has = (share: number): boolean => geo && registry.chance(share)
-  const [floating, secure, bidding, checking, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
+  const [floating, secure, bidding, withHandler, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
   const [manual, replicated] = [has(0.12), has(0.2)]
-  const [tls, bids, handler] = [secure || replicated, bidding && !manual, checking && !manual]
+  const [tls, bids, handler] = [secure || replicated, bidding && !manual, withHandler && !manual]
   const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
   const satellites = geo ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
   const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
@@ -101,7 +101,7 @@ function drawConf(r: Random, names: readonly string[], site: number, geo: boolea
   return readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
 }
 
-interface Ticketing {
+interface TicketSetup {
   readonly geo: boolean
   readonly dependents: Dependents
   readonly lossPolicy: string
@@ -115,7 +115,7 @@ function drawSite(
   r: Random,
   ring: readonly string[],
   conf: CorosyncConf,
-  ticketing: Ticketing,
+  ticketing: TicketSetup,
   remotes: readonly string[],
 ): SiteSetup & { readonly summary: string } {
   const names = [...ring, ...remotes]
@@ -148,7 +148,7 @@ function drawSite(
       {},
       names.map((uname, i) => tag('node', { ...idOf(i), uname }, [scores(uname)])),
     ),
-    tag('resources', {}, [...fencing.devices, ...resources, ...ofRegistry(ticketing)]),
+    tag('resources', {}, [...fencing.devices, ...resources, ...registryResources(ticketing)]),
     tag('constraints', {}, [
       ...fencing.constraints,
       ...drawConstraints(r, names, ids, ticketing),
@@ -168,7 +168,7 @@ function drawSite(
   }
 }
 
-function ofRegistry({ floating, unowned }: Ticketing): Tag[] {
+function registryResources({ floating, unowned }: TicketSetup): Tag[] {
   return [...(floating ? [memberResource] : []), ...(unowned ? [replica] : [])].map(id =>
     tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
       tag('operations', {}, [tag('op', { id: `${id}-0`, name: 'monitor', interval: 5 })]),
@@ -176,7 +176,7 @@ function ofRegistry({ floating, unowned }: Ticketing): Tag[] {
   )
 }
 
-function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, transientScores: boolean): Tag[] {
+function drawResources(r: Random, size: number, { geo, dependents }: TicketSetup, transientScores: boolean): Tag[] {
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
@@ -203,20 +203,20 @@ function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, 
       }),
       primitive(id, promotable ? ['Promoted', 'Unpromoted'] : undefined),
     ])
-  const menu = [
+  const candidates = [
     primitive('mail'),
     tag('group', { id: 'site' }, [primitive('address'), primitive('web')]),
     clone('worker', false),
     clone('db', true),
   ]
   const chosen = [
-    ...menu.filter(() => r.chance(geo ? 0.2 : 0.4)),
+    ...candidates.filter(() => r.chance(geo ? 0.2 : 0.4)),
     ...[...dependents].map(([id, role]) => (role === 'Promoted' ? clone(id, true) : primitive(id))),
   ]
-  return chosen.length > 0 ? chosen : [r.pick(menu)]
+  return chosen.length > 0 ? chosen : [r.pick(candidates)]
 }
 
-function drawConstraints(r: Random, names: readonly string[], ids: readonly string[], ticketing: Ticketing): Tag[] {
+function drawConstraints(r: Random, names: readonly string[], ids: readonly string[], ticketing: TicketSetup): Tag[] {
   const all: Tag[] = []
   const add = (name: string, attributes: Tag['attributes']): void =>
     void all.push(tag(name, { id: `constraint-${all.length}`, ...attributes }))

@@ -6,8 +6,8 @@ import { arbitrator, namesIn, type Setup } from './setup.ts'
 
 /** `here` is the site that gets the first grant, most of the time. */
 interface Sites {
-  readonly here: readonly string[]
-  readonly there: readonly string[]
+  readonly primary: readonly string[]
+  readonly backup: readonly string[]
 }
 type Sequence = (r: Random, at: number, sites: Sites) => Fault[]
 
@@ -15,44 +15,44 @@ const member = (names: readonly string[]): readonly string[] => names.slice(0, 1
 const lasting = (r: Random): Pick<Fault, 'ms'> => (r.chance(0.5) ? {} : { ms: r.between(20_000, 70_000) })
 
 /** Maintenance mode, then the nodes are shut down, and then the member. */
-const upgrade: Sequence = (r, at, { here }) => {
+const upgrade: Sequence = (r, at, { primary }) => {
   const ms = r.between(35_000, 70_000)
   const scope = r.pick([{ action: 'cluster' }, { action: 'node' }])
   return [
-    { at, kind: 'maintenance', on: [r.pick(here)], ms: ms + 15_000, ...scope },
-    ...here.map((name): Fault => ({ at: at + r.between(500, 2000), kind: 'sigterm', unit: 'node', on: [name], ms })),
-    { at: at + r.between(1000, 8000), kind: 'sigterm', unit: 'booth', on: member(here), ms },
+    { at, kind: 'maintenance', on: [r.pick(primary)], ms: ms + 15_000, ...scope },
+    ...primary.map((name): Fault => ({ at: at + r.between(500, 2000), kind: 'sigterm', unit: 'node', on: [name], ms })),
+    { at: at + r.between(1000, 8000), kind: 'sigterm', unit: 'booth', on: member(primary), ms },
   ]
 }
 
 /** A site loses power, and boots without some or all of its cluster nodes. */
-const rebootWithoutNodes: Sequence = (r, at, { here }) => {
-  const down = r.chance(0.6) ? here : here.slice(r.between(0, 1))
+const rebootWithoutNodes: Sequence = (r, at, { primary }) => {
+  const down = r.chance(0.6) ? primary : primary.slice(r.between(0, 1))
   return [
-    ...here.map((name): Fault => ({ at, kind: 'power-off', on: [name], ms: r.between(100, 6000) })),
+    ...primary.map((name): Fault => ({ at, kind: 'power-off', on: [name], ms: r.between(100, 6000) })),
     ...(down.length > 0 ? [{ at: at + 1, kind: 'kill', unit: 'node', on: down, ...lasting(r) } as const] : []),
   ]
 }
 
-const shutDownCluster: Sequence = (r, at, { here }) => [{ at, kind: 'sigterm', unit: 'node', on: here, ...lasting(r) }]
+const shutDownCluster: Sequence = (r, at, { primary }) => [{ at, kind: 'sigterm', unit: 'node', on: primary, ...lasting(r) }]
 
 /** A member is away during a revoke, a grant or both. The new owner then dies. */
-const missedCommands: Sequence = (r, at, { here, there }) => {
-  const away = r.pick([member(there), [arbitrator]])
-  const owner = member(r.pick([here, here, there]))
+const missedCommands: Sequence = (r, at, { primary, backup }) => {
+  const away = r.pick([member(backup), [arbitrator]])
+  const owner = member(r.pick([primary, primary, backup]))
   const [revoke, grant] = [at + 500, at + r.between(5000, 60_000)]
   const absence = { at: r.pick([at, at, grant - 500]), on: away, ms: r.between(3000, 30_000) }
   return [
     r.chance(0.6) ? { ...absence, kind: 'kill', unit: 'booth' } : { ...absence, kind: 'partition' },
-    { at: revoke, kind: 'revoke', on: member(here), subject: 'shop', ms: 0 },
+    { at: revoke, kind: 'revoke', on: member(primary), subject: 'shop', ms: 0 },
     { at: grant, kind: 'grant', on: owner, subject: 'shop', ms: 0 },
     ...(r.chance(0.6) ? [{ at: grant + r.between(1000, 15_000), kind: 'power-off', on: owner } as const] : []),
   ]
 }
 
 /** The resource of the ticket is changed or restarted, and its site may die meanwhile. */
-const changeCopy: Sequence = (r, at, { here }) => {
-  const on = [r.pick(here)]
+const changeReplicated: Sequence = (r, at, { primary }) => {
+  const on = [r.pick(primary)]
   const dies = (name: string): Fault => ({
     at: at + r.between(3000, 8000),
     kind: 'power-off',
@@ -60,9 +60,9 @@ const changeCopy: Sequence = (r, at, { here }) => {
     ...lasting(r),
   })
   return [
-    { at: at - 1, kind: 'agent-slow', action: 'stop', subject: 'shop', on: here, ms: 10_000 },
+    { at: at - 1, kind: 'agent-slow', action: 'stop', subject: 'shop', on: primary, ms: 10_000 },
     { at, kind: r.pick(['restart', 'restart', 'edit']), on, subject: 'shop', ms: 0 },
-    ...(r.chance(0.6) ? here.map(dies) : []),
+    ...(r.chance(0.6) ? primary.map(dies) : []),
   ]
 }
 
@@ -73,10 +73,10 @@ export function drawSiteFaults(r: Random, { booth, sites }: Setup, duration: num
     sequence(
       r,
       r.between(10_000, Math.max(10_000, duration - 10_000)),
-      r.chance(0.8) ? { here: first, there: second } : { here: second, there: first },
+      r.chance(0.8) ? { primary: first, backup: second } : { primary: second, backup: first },
     )
   const outages = r.chance(0.5) ? draw(r.pick([upgrade, rebootWithoutNodes, shutDownCluster, missedCommands])) : []
-  return [...outages, ...(booth.replicated ? draw(changeCopy) : [])]
+  return [...outages, ...(booth.replicated ? draw(changeReplicated) : [])]
 }
 
 /** All parents but one are drained, and that one fails. */

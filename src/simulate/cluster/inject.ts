@@ -14,14 +14,14 @@ import {
 } from './world.ts'
 
 /** A fault whose trigger does not come within this time begins without it. */
-const longestWait = 15_000
+const triggerTimeout = 15_000
 
 /** Calls `begin` for each fault when it is due. */
 export function whenDue({ clock, observers }: World, faults: readonly Fault[], begin: (fault: Fault) => void): void {
   const armed = new Set<Fault>()
   for (const fault of faults) {
     clock.at(fault.at, () => armed.add(fault))
-    clock.at(fault.at + (fault.when ? longestWait : 0), () => armed.delete(fault) && begin(fault))
+    clock.at(fault.at + (fault.when ? triggerTimeout : 0), () => armed.delete(fault) && begin(fault))
   }
   const fire = (kind: string): void => {
     for (const fault of armed) if (fault.when === kind && armed.delete(fault)) clock.at(clock.now(), () => begin(fault))
@@ -36,11 +36,11 @@ export function inject(world: World, operator: Operator, fault: Fault): () => vo
   const ends = [...world.machines, ...world.satellites]
     .filter(one => fault.on.includes(one.name))
     .map(one => begin(world, operator, fault, one))
-  rewire(world)
+  applyNetworkFaults(world)
   return () => {
     if (!world.faults.delete(fault)) return
     if (fault.ms !== 0) world.log('schedule', `end of ${faultText(fault)}`)
-    rewire(world)
+    applyNetworkFaults(world)
     for (const end of ends) end?.()
   }
 }
@@ -55,8 +55,8 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       return void endProcess(world, process)
     case 'sigterm':
       // A second signal means "exit at once", which `kill` covers.
-      if (!process || process.leaving) return undefined
-      process.leaving = true
+      if (!process || process.terminating) return undefined
+      process.terminating = true
       return void whenRunning(process, () => process.daemon?.stop())
     case 'sigstop':
       if (!process || process.stopped) return undefined
@@ -69,7 +69,7 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       if (kind === 'state-torn') machine.disk.tear(folders[unit])
       else machine.disk.restore(folders[unit], kind === 'state-lost' ? -1 : world.clock.now() - 1000 * amount)
       if (kind === 'state-lost') machine.sockets.delete(unit)
-      for (const one of world.observers) one.forgot?.(machine, unit)
+      for (const one of world.observers) one.stateLost?.(machine, unit)
       return undefined
     case 'move-satellites': {
       const steering = rec(
@@ -88,17 +88,17 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
 }
 
 function resume({ clock }: World, process: Process): void {
-  for (const act of process.stopped ?? []) clock.at(clock.now(), () => whenRunning(process, act))
+  for (const action of process.stopped ?? []) clock.at(clock.now(), () => whenRunning(process, action))
   process.stopped = undefined
 }
 
-function rewire({ net, faults, machines }: World): void {
+function applyNetworkFaults({ net, faults, machines }: World): void {
   net.reach.heal()
   for (const { kind, on } of faults)
     for (const from of machines)
       for (const to of machines) {
-        const parted = kind === 'partition' && on.includes(from.name) !== on.includes(to.name)
-        if (parted || (kind === 'one-way-cut' && on[0] === from.name && on[1] === to.name))
+        const partitioned = kind === 'partition' && on.includes(from.name) !== on.includes(to.name)
+        if (partitioned || (kind === 'one-way-cut' && on[0] === from.name && on[1] === to.name))
           net.reach.cut(from.index, to.index)
       }
 }

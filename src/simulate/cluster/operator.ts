@@ -4,7 +4,7 @@ import { ticketAt } from './daemon-state.ts'
 import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
-import { type Machine, memberOf, runs, type Site, violate, type World } from './world.ts'
+import { isRunning, type Machine, memberOf, type Site, violate, type World } from './world.ts'
 
 /** Gives commands through control sockets, and remembers the answers. */
 export interface Operator {
@@ -38,25 +38,25 @@ export function createOperator(world: World): Operator {
   const restarted = new Set<Site | undefined>()
   /** Where a manual ticket may be granted. */
   let manualOwner: Machine | undefined
-  let [revokedAt, grantedAt, grantSentAt, open] = [-1, -1, -1, 0]
+  let [revokedAt, grantedAt, grantSentAt, pending] = [-1, -1, -1, 0]
 
-  async function ask(machine: Machine, unit: Unit, what: string, asked: object): Promise<Json | undefined> {
+  async function submit(machine: Machine, unit: Unit, label: string, body: object): Promise<Json | undefined> {
     // Any node of the cluster will do.
     const at =
-      unit === 'node' && (!runs(machine, unit) || world.satellites.includes(machine))
-        ? (machine.site?.machines.find(one => runs(one, unit)) ?? machine)
+      unit === 'node' && (!isRunning(machine, unit) || world.satellites.includes(machine))
+        ? (machine.site?.machines.find(one => isRunning(one, unit)) ?? machine)
         : unit === 'booth'
           ? memberOf(machine)
           : machine
-    open++
+    pending++
     try {
-      const answer = await request(world, at, unit, asked)
-      world.log('operator', `${what} on ${at.name}: ${JSON.stringify(answer)}`)
+      const answer = await request(world, at, unit, body)
+      world.log('operator', `${label} on ${at.name}: ${JSON.stringify(answer)}`)
       return answer
     } catch (error) {
-      return void world.log('operator', `${what} on ${at.name} fails: ${(error as Error).message}`)
+      return void world.log('operator', `${label} on ${at.name} fails: ${(error as Error).message}`)
     } finally {
-      open--
+      pending--
     }
   }
 
@@ -65,8 +65,8 @@ export function createOperator(world: World): Operator {
     const { acknowledged: _, ...last } = replacements.findLast(one => one.site === site) as Replacement
     const next: Replacement = { ...last, ...change, serial: last.serial + 1, sent: clock.now() }
     replacements.push(next)
-    const asked = { do: 'resources-configure', cib: editedCib(site, next) }
-    if (await ask(machine, 'node', `change ${next.serial} of the CIB`, asked)) next.acknowledged = clock.now()
+    const body = { do: 'resources-configure', cib: editedCib(site, next) }
+    if (await submit(machine, 'node', `change ${next.serial} of the CIB`, body)) next.acknowledged = clock.now()
   }
 
   /** Only the operator keeps a manual ticket from two sites. This one grants it elsewhere only after a successful revoke at the owner. */
@@ -80,14 +80,14 @@ export function createOperator(world: World): Operator {
   /** Resolves with whether a member answered that it succeeded. */
   async function setTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<boolean> {
     if (!world.setup.booth) {
-      void ask(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
+      void submit(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
       return false
     }
     const sent = clock.now()
     if (kind === 'revoke') revokedAt = sent
     else grantSentAt = sent
     const owner = world.sites.find(site => ticketAt(site)?.granted)?.machines[0]
-    const answer = await ask(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
+    const answer = await submit(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
     if ((answer as { result?: string } | undefined)?.result !== 'Success') return false
     if (kind === 'grant') grantedAt = sent
     // A grant may overtake the answer to a forwarded revoke.
@@ -103,7 +103,7 @@ export function createOperator(world: World): Operator {
     const sent = { machine, on, alone: standbys.every(one => one.machine !== machine || one.done), done: false }
     standbys.push(sent)
     sent.done =
-      (await ask(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })) !== undefined
+      (await submit(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })) !== undefined
   }
 
   /** Only of a machine that is off, and the operator keeps it so until the answer. */
@@ -111,7 +111,7 @@ export function createOperator(world: World): Operator {
     if (machine.on) return
     const held: Fault = { at: clock.now(), kind: 'power-off', on: [machine.name] }
     world.faults.add(held)
-    await ask(machine, 'node', `confirm-fenced ${machine.name}`, { do: 'resources-confirm-fenced', node: machine.name })
+    await submit(machine, 'node', `confirm-fenced ${machine.name}`, { do: 'resources-confirm-fenced', node: machine.name })
     world.faults.delete(held)
   }
 
@@ -121,7 +121,7 @@ export function createOperator(world: World): Operator {
       case 'replace':
         return void replace(machine, { edit: { how: action, resource: subject, node } } as Partial<Version>)
       case 'cleanup':
-        return void ask(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
+        return void submit(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
       case 'confirm-fenced':
         return void confirmFenced(machine)
       case 'grant':
@@ -129,20 +129,20 @@ export function createOperator(world: World): Operator {
         return void (world.setup.booth?.manual ? setManualTicket : setTicket)(machine, kind, subject)
       case 'restart':
         restarted.add(machine.site)
-        return void ask(machine, 'node', kind, { do: 'resources-restart', resource: subject, timeout: 30_000 })
+        return void submit(machine, 'node', kind, { do: 'resources-restart', resource: subject, timeout: 30_000 })
       case 'edit': {
         const values = { note: String(Math.floor(clock.now())) }
-        return void ask(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
+        return void submit(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
       }
       case 'bid':
-        return void ask(machine, 'booth', kind, {
+        return void submit(machine, 'booth', kind, {
           do: 'ticket-bid',
           ticket: subject,
           value: amount,
           failback: action === 'failback',
         })
       case 'release':
-        return void ask(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
+        return void submit(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
       case 'standby':
         void standby(machine, true)
         return () => void standby(machine, false)
@@ -168,7 +168,7 @@ export function createOperator(world: World): Operator {
       return last?.done === true && last.on && last.alone
     },
     granted: () => grantedAt > revokedAt,
-    waiting: () => open > 0,
+    waiting: () => pending > 0,
     restartedAt: site => restarted.has(site),
   }
 }

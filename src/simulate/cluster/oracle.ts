@@ -24,11 +24,11 @@ export const monitors = [
 /** Feeds the monitors of `spec/promises.mu`, `spec/ticket/convergence.mu` and `spec/quorum-laws.mu` with what happens on the machines. */
 export interface Oracle {
   /** `text` describes the violation, should there be one. */
-  readonly tell: (signal: Named, text: () => string) => void
+  readonly sendSignal: (signal: Named, text: () => string) => void
   readonly activity: () => Activity
   readonly quorumsIntersect: (site: Site) => boolean
   /** Whether any daemon of this kind has lost stored state. */
-  readonly forgot: (unit: Unit) => boolean
+  readonly stateLost: (unit: Unit) => boolean
   /** How often a resource was active at both sites after the faults had left the assumptions. */
   readonly excused: () => number
 }
@@ -36,39 +36,39 @@ export interface Oracle {
 /** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
 export function createOracle(world: World, spec: Spec, excuses: (machine: Machine) => boolean): Oracle {
   const named = monitors.map(name => ({ name }))
-  const [everywhere, ofSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
-  const local = new Map(world.sites.map(site => [site, watchers(ofSite, spec)]))
-  const heard = new Set(ofSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
+  const [allSites, perSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
+  const local = new Map(world.sites.map(site => [site, watchers(perSite, spec)]))
+  const siteSignals = new Set(perSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
   const intersecting = new Set(world.sites.filter(hasMajorityQuorum))
-  const forgetful = new Set<Unit>()
+  const unitsWithLostState = new Set<Unit>()
   let excused = 0
 
-  function tell(watching: Watching | undefined, signal: object, at: number, text?: () => string): void {
+  function sendSignal(watching: Watching | undefined, signal: object, at: number, text?: () => string): void {
     watching?.sendSignal(rec(signal) as Named, at)
     const broken = watching?.broken()
     if (broken) violate(world, broken.property, `${text?.() ?? ''} (${broken.site})`)
   }
-  function tellSite({ site, nodeid, name }: Machine, signal: object): void {
-    tell(site && local.get(site), signal, nodeid, () => `${name} reports ${JSON.stringify(signal)}`)
+  function sendToSite({ site, nodeid, name }: Machine, signal: object): void {
+    sendSignal(site && local.get(site), signal, nodeid, () => `${name} reports ${JSON.stringify(signal)}`)
   }
   /** In true time, whatever the member's clock says. */
   function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
     const index = world.sites.indexOf(site as Site)
-    tell(everywhere, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
+    sendSignal(allSites, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
     const text = (): string => `${name} grants the ticket during the lease of another site`
-    tell(everywhere, { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
+    sendSignal(allSites, { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
   }
   function power(machine: Machine): void {
     if (!machine.site && machine.nodeid !== 0) return
     const kind = machine.on ? 'PoweredOn' : 'PoweredOff'
-    tell(everywhere, { kind, machine: machine.index }, machine.index)
-    tellSite(machine, { kind, machine: machine.nodeid })
+    sendSignal(allSites, { kind, machine: machine.index }, machine.index)
+    sendToSite(machine, { kind, machine: machine.nodeid })
   }
   function changeRole(machine: Machine, resource: string, promoted: boolean, active: boolean): void {
     const site = machine.site as Site
     const role = roleOf(world, site, resource, promoted)
     if (!active) {
-      tell(everywhere, { kind: 'Deactivated', role }, machine.index)
+      sendSignal(allSites, { kind: 'Deactivated', role }, machine.index)
       return
     }
     checkOpposites(world, machine, resource, promoted)
@@ -76,37 +76,37 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     for (const other of holders.filter(one => one.site !== site && excuses(one))) {
       excused++
       world.log(other.name, `[still has ${resource}: the faults exceed the assumptions]`)
-      tell(everywhere, { kind: 'Deactivated', role }, other.index)
+      sendSignal(allSites, { kind: 'Deactivated', role }, other.index)
     }
     // An instance of a unique clone has a number, and is a resource of its own.
-    const most = site.primitives.get(resource)?.[promoted ? 'mostPromoted' : 'mostActive'] ?? 1
+    const most = site.primitives.get(resource)?.[promoted ? 'promotedMax' : 'cloneMax'] ?? 1
     const text = (): string =>
       `${resource} is ${promoted ? 'promoted' : 'active'} on ${holders.map(one => one.name).join(' and ')}`
-    tell(everywhere, { kind: 'Activated', role, most }, machine.index, text)
+    sendSignal(allSites, { kind: 'Activated', role, most }, machine.index, text)
   }
 
-  for (const site of intersecting) tell(local.get(site), { kind: 'QuorumsIntersect', always: true }, 0)
+  for (const site of intersecting) sendSignal(local.get(site), { kind: 'QuorumsIntersect', always: true }, 0)
   for (const machine of [...world.machines, ...world.satellites]) power(machine)
   world.observers.push({
     power,
     role: changeRole,
-    agent: tellSite,
-    exited: ({ machine, unit }) => unit === 'node' && tellSite(machine, { kind: 'crash' }),
+    agent: sendToSite,
+    exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),
     handlerFor: ({ machine }, kind) => {
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
-      return heard.has(kind) && !world.satellites.includes(machine) ? signal => tellSite(machine, signal) : undefined
+      return siteSignals.has(kind) && !world.satellites.includes(machine) ? signal => sendToSite(machine, signal) : undefined
     },
-    forgot: (machine, unit) => {
-      forgetful.add(unit)
+    stateLost: (machine, unit) => {
+      unitsWithLostState.add(unit)
       if (unit === 'node' && intersecting.delete(machine.site as Site))
-        tellSite(machine, { kind: 'QuorumsIntersect', always: false })
+        sendToSite(machine, { kind: 'QuorumsIntersect', always: false })
     },
   })
   return {
-    tell: (signal, text) => tell(everywhere, signal, 0, text),
-    activity: () => everywhere.field('ActiveOnce', 'active') as Activity,
+    sendSignal: (signal, text) => sendSignal(allSites, signal, 0, text),
+    activity: () => allSites.field('ActiveOnce', 'active') as Activity,
     quorumsIntersect: site => intersecting.has(site),
-    forgot: unit => forgetful.has(unit),
+    stateLost: unit => unitsWithLostState.has(unit),
     excused: () => excused,
   }
 }

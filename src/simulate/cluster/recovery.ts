@@ -7,12 +7,12 @@ import { attributesWritten, clusterAt, inMaintenance, isQuorate, isSettled, tick
 import { keptDown } from './daemons.ts'
 import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
-import { type Demand, runnableIn } from './runnable.ts'
+import { type ExpectedCount, runnableIn } from './runnable.ts'
 import { reachDevices } from './setup.ts'
-import { faultOn, type Machine, runs, type Site, violate, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, type Site, violate, type World } from './world.ts'
 
 /** No agent has run for so long in an idle cluster. */
-const quiet = 3000
+const quietTime = 3000
 
 /** Whether the clusters have recovered as far as the remaining faults allow. With `overdue`, it is a violation if not. */
 export function hasRecovered(world: World, oracle: Oracle, operator: Operator, overdue: boolean): boolean {
@@ -25,13 +25,13 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
   if (!idle && !overdue) return false
   const { booth } = world.setup
   // A floating member keeps a manual grant in its cluster's CIB alone, and no other member restores it.
-  const grantLost = oracle.forgot('booth') || (booth?.manual && booth.floating && oracle.forgot('node'))
-  const wanted = demands(world, sites, operator.granted() && !grantLost)
+  const grantLost = oracle.stateLost('booth') || (booth?.manual && booth.floating && oracle.stateLost('node'))
+  const wanted = expectedCounts(world, sites, operator.granted() && !grantLost)
   // The monitor has forgotten a holder that was excused, so there the count on the machines decides.
   const monitored = oracle.excused() > 0 ? wanted.filter(one => one.found !== one.count) : wanted
   const runnable = mapOf(monitored.map(({ role, count }) => [role, count] as const))
   if (!overdue && !recovered(oracle.activity(), runnable, idle)) return false
-  oracle.tell(rec({ kind: 'Quiescent', runnable, idle }), () => {
+  oracle.sendSignal(rec({ kind: 'Quiescent', runnable, idle }), () => {
     const wrong = wanted.filter(one => one.found !== one.count)
     const counts = wrong.map(
       one => `${one.resource} is ${one.promoted ? 'promoted' : 'active'} on ${one.found} nodes instead of ${one.count}`,
@@ -54,7 +54,7 @@ function mustRecover(world: World, site: Site): boolean {
     one => !faultOn(world, one, 'fencing-fails') && !faultOn(world, one, 'fencing-slow'),
   )
   // A node that has stopped, and waits to be fenced, cannot stand in for a member whose fencing fails.
-  const fencers = unimpaired.length < staying.length ? unimpaired.filter(one => runs(one, 'node')) : unimpaired
+  const fencers = unimpaired.length < staying.length ? unimpaired.filter(one => isRunning(one, 'node')) : unimpaired
   return staying.some(isQuorate) && reachDevices(site, fencers) && (!site.unfences || fencers.length === staying.length)
 }
 
@@ -62,21 +62,21 @@ function isIdle(world: World, machine: Machine, checked: boolean): boolean {
   const { units, processes, agents, busyAt } = machine
   // A fencing that fails halfway may leave the machine off until the repair.
   if (!checked && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
-  if (units.some(unit => !keptDown(world, machine, unit) && !runs(machine, unit))) return false
-  if (!checked || !runs(machine, 'node')) return true
-  if (processes.get('node')?.leaving || world.clock.now() - busyAt < quiet) return false
+  if (units.some(unit => !keptDown(world, machine, unit) && !isRunning(machine, unit))) return false
+  if (!checked || !isRunning(machine, 'node')) return true
+  if (processes.get('node')?.terminating || world.clock.now() - busyAt < quietTime) return false
   if (world.satellites.includes(machine)) return [...agents].every(one => one.recurring)
   if (!attributesWritten(machine)) return false
   return [...agents].every(one => one.recurring) && isSettled(machine) && !inMaintenance(machine)
 }
 
-interface Compared extends Demand {
+interface ComparedCount extends ExpectedCount {
   readonly role: Role
   readonly found: number
 }
 
 /** `owed`: some site has to own the ticket once everything is repaired. */
-function demands(world: World, sites: readonly Site[], owed: boolean): Compared[] {
+function expectedCounts(world: World, sites: readonly Site[], mustBeOwned: boolean): ComparedCount[] {
   const repaired = world.faults.size === 0
   const manual = world.setup.booth?.manual === true
   // A manual grant has no lease, and so stays in a cluster whose member is down. With `true` it is on standby.
@@ -84,7 +84,7 @@ function demands(world: World, sites: readonly Site[], owed: boolean): Compared[
   const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && hasGrant(site)))
   // It is also restored only by the member of its own site, whose resource an operator may have deleted.
   const owner =
-    repaired && !(manual && (actual || !sites.every(ticketAt))) ? rightfulOwner(sites, actual, owed) : actual
+    repaired && !(manual && (actual || !sites.every(ticketAt))) ? expectedOwner(sites, actual, mustBeOwned) : actual
   // A revoke that the member's exit has interrupted leaves a manual ticket on standby until the member is back.
   const awaitsMember = (site: Site): boolean =>
     manual &&
@@ -93,33 +93,33 @@ function demands(world: World, sites: readonly Site[], owed: boolean): Compared[
     site.machines.some(one => clusterAt(one)?.cib.tickets.get('shop') === true)
   const decided = sites.filter(site => !awaitsMember(site))
   return decided.flatMap(site =>
-    runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(demand => {
-      const { resource, promoted } = demand
+    runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(expected => {
+      const { resource, promoted } = expected
       const shared = isShared(world, resource, promoted)
       // What an unchecked site still holds is a matter of safety alone.
       if (shared && (owner ? site !== owner : !repaired)) return []
       if (shared && holdersOf(world, resource, promoted).some(one => !sites.includes(one.site as Site))) return []
       const found = holdersOf(shared ? world : site, resource, promoted).length
-      return [{ ...demand, found, role: roleOf(world, site, resource, promoted) }]
+      return [{ ...expected, found, role: roleOf(world, site, resource, promoted) }]
     }),
   )
 }
 
 /** Without faults: a site that bids 0 has released the ticket, a higher bid with fail-back has it, and a bid gets a free one. */
-function rightfulOwner(sites: readonly Site[], actual: Site | undefined, owed: boolean): Site | undefined {
+function expectedOwner(sites: readonly Site[], actual: Site | undefined, mustBeOwned: boolean): Site | undefined {
   const bidOf = (site: Site): number => ticketAt(site)?.bid?.value ?? 0
-  const willing = sites.filter(site => ticketAt(site) && ticketAt(site)?.bid?.value !== 0)
-  if (actual && willing.includes(actual))
-    return willing.find(site => ticketAt(site)?.bid?.failback && bidOf(site) > bidOf(actual)) ?? actual
-  const wanted = willing.some(site => bidOf(site) > 0) && !sites.some(site => ticketAt(site)?.revoked)
-  return owed || wanted ? willing[0] : undefined
+  const eligible = sites.filter(site => ticketAt(site) && ticketAt(site)?.bid?.value !== 0)
+  if (actual && eligible.includes(actual))
+    return eligible.find(site => ticketAt(site)?.bid?.failback && bidOf(site) > bidOf(actual)) ?? actual
+  const wanted = eligible.some(site => bidOf(site) > 0) && !sites.some(site => ticketAt(site)?.revoked)
+  return mustBeOwned || wanted ? eligible[0] : undefined
 }
 
 /** `ChangesKept` follows the revisions that nodes report. This compares what really runs with what the operator was told. */
 function checkChanges(world: World, operator: Operator, machine: Machine, quorumsIntersect: boolean): void {
   const { name, site, resources, definitions } = machine
-  const member = site?.remotes.includes(machine) ? site.machines.find(one => runs(one, 'node')) : machine
-  const cluster = member && runs(machine, 'node') ? clusterAt(member) : clusterAt(machine)
+  const member = site?.remotes.includes(machine) ? site.machines.find(one => isRunning(one, 'node')) : machine
+  const cluster = member && isRunning(machine, 'node') ? clusterAt(member) : clusterAt(machine)
   if (!cluster || !site) return
   const serial = serialOf(decrypted(cluster.source))
   if (quorumsIntersect && operator.overwrote(site, serial))

@@ -11,7 +11,7 @@ import { nodeSiteCib } from '../../runtime/tickets/replication/site-cib.ts'
 import { viewOf } from '../../runtime/tickets/view.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { clusterAt } from './daemon-state.ts'
-import { folders, type Machine, runs, type Site, violate, type World } from './world.ts'
+import { folders, isRunning, type Machine, type Site, violate, type World } from './world.ts'
 
 /** The replication of a site's member, which accepts copies and sends each change. */
 export function simulatedReplication(
@@ -39,7 +39,7 @@ export function simulatedReplication(
 /** A restart stops its resource by a change of the CIB, which must not reach another site. */
 export function checkRestartHolds(world: World, restartedAt: (site: Site) => boolean): void {
   for (const site of world.setup.booth?.replicated ? world.sites : []) {
-    const machine = site.machines.find(one => runs(one, 'node'))
+    const machine = site.machines.find(one => isRunning(one, 'node'))
     const source = machine && clusterAt(machine)?.source
     if (source === undefined || restartedAt(site)) continue
     const [held] = heldByRestart(readVerbatim(decrypted(source), 'CIB').root as Element)

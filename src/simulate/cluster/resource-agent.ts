@@ -11,9 +11,9 @@ export type Steps = Generator<number, { readonly code: number; readonly output?:
 
 export interface Behaviour {
   readonly recurring: boolean
-  readonly hinders?: string | undefined
-  readonly stops?: boolean
-  readonly probes?: boolean
+  readonly faultyResource?: string | undefined
+  readonly isStop?: boolean
+  readonly isProbe?: boolean
   readonly steps: Steps
 }
 
@@ -21,7 +21,7 @@ const runningPromoted = 8
 const failedPromoted = 9
 const lsbStopped = 3
 /** These suffer the faults of the actions that they stand in for. */
-const faultsOf: Readonly<Record<string, string>> = {
+const faultActions: Readonly<Record<string, string>> = {
   migrate_to: 'stop',
   migrate_from: 'start',
   'reload-agent': 'start',
@@ -37,15 +37,15 @@ export function resourceAgent(
   const [action = '', unit = path.basename(file)] = args
   const instance = env.OCF_RESOURCE_INSTANCE
   const resource = instance ?? [...(machine.site?.primitives ?? [])].find(([, one]) => one.agent === unit)?.[0]
-  const asksState = action === 'status' || action === 'is-active'
-  const recurring = asksState || Number(env.OCF_RESKEY_CRM_meta_interval) > 0
+  const isStatus = action === 'status' || action === 'is-active'
+  const recurring = isStatus || Number(env.OCF_RESKEY_CRM_meta_interval) > 0
   const primitive = resource?.split(':')[0]
-  const task = asksState ? 'monitor' : action
+  const task = isStatus ? 'monitor' : action
   const fault = [...world.faults].find(
     one =>
       isAgentFault(one) &&
       one.on.includes(machine.name) &&
-      one.action === (task === 'monitor' && !recurring ? 'probe' : (faultsOf[task] ?? task)) &&
+      one.action === (task === 'monitor' && !recurring ? 'probe' : (faultActions[task] ?? task)) &&
       (one.subject ?? primitive) === primitive,
   )
 
@@ -54,7 +54,7 @@ export function resourceAgent(
     if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
     const began = world.clock.now()
     const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
-    if (instance !== undefined && !recurring) followDefinition(world, machine, instance, task, definition)
+    if (instance !== undefined && !recurring) trackDefinition(world, machine, instance, task, definition)
     if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
     if (
@@ -66,15 +66,15 @@ export function resourceAgent(
     // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
     if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
       yield* setScore(world, machine, resource)
-    if (!asksState || code === codes.ok) return { code, output: 'active' }
+    if (!isStatus || code === codes.ok) return { code, output: 'active' }
     // Neither has a word for "failed, and still active" that would not read as stopped.
     return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
   }
   return {
     recurring,
-    stops: task === 'stop',
-    probes: task === 'monitor' && !recurring,
-    hinders: fault && primitive,
+    isStop: task === 'stop',
+    isProbe: task === 'monitor' && !recurring,
+    faultyResource: fault && primitive,
     steps: steps(),
   }
 }
@@ -128,7 +128,7 @@ function migrate(
 }
 
 /** A stop by another agent, or of another address, would leave a real resource running. */
-function followDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
+function trackDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
   const { definitions, resources, name } = machine
   const started = definitions.get(resource) ?? definition
   if (action === 'start') definitions.set(resource, definition)

@@ -36,7 +36,7 @@ const tick = 500
 /** Beside the longest monitor interval, and the time in which an agent is slow or hangs. */
 const recoveryTime = 180_000
 const satelliteTime = 90_000
-const mostStepsInTick = 500_000
+const maxStepsPerTick = 500_000
 
 /** Plays the schedule; awaits recovery with the faults that last until repaired; repairs those; and awaits recovery again. */
 export async function runSchedule(
@@ -56,7 +56,7 @@ export async function runSchedule(
   const repairs: (() => void)[] = []
   let steps = 0
 
-  async function pass(ms: number): Promise<void> {
+  async function runFor(ms: number): Promise<void> {
     for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
       clock.at(clock.now(), supervise)
       steps += await advance(world, clock.now() + tick)
@@ -65,38 +65,38 @@ export async function runSchedule(
     }
   }
   async function recover(): Promise<void> {
-    await pass(Math.max(...setup.sites.map(({ conf: { totem } }) => totem.token + totem.consensus)))
+    await runFor(Math.max(...setup.sites.map(({ conf: { totem } }) => totem.token + totem.consensus)))
     let left = recoveryTime + Math.max(...facts.map(one => one.longestInterval))
-    const late = [...world.machines, ...world.satellites].flatMap(one =>
-      [...one.agents].filter(agent => agent.hinders).map(agent => agent.timeout),
+    const agentTimeouts = [...world.machines, ...world.satellites].flatMap(one =>
+      [...one.agents].filter(agent => agent.faultyResource).map(agent => agent.timeout),
     )
-    left += Math.max(0, ...late)
+    left += Math.max(0, ...agentTimeouts)
     const isOver = (): boolean =>
       hasRecovered(world, oracle, operator, left <= 0) && convergence.hasConverged(left <= 0)
-    for (; !world.violation && !isOver(); left -= 4 * tick) await pass(4 * tick)
+    for (; !world.violation && !isOver(); left -= 4 * tick) await runFor(4 * tick)
     checkRestartHolds(world, operator.restartedAt)
-    const amiss = world.faults.size === 0 ? clients.amiss : clients.orphan
-    for (let left = satelliteTime; !world.violation && amiss(); left -= tick) {
-      if (left <= 0) violate(world, 'satellitesRecover', amiss() as string)
-      await pass(tick)
+    const problem = world.faults.size === 0 ? clients.problem : clients.orphan
+    for (let left = satelliteTime; !world.violation && problem(); left -= tick) {
+      if (left <= 0) violate(world, 'satellitesRecover', problem() as string)
+      await runFor(tick)
     }
   }
 
-  let [toBegin, lastEnd] = [faults.length, 0]
+  let [pendingFaults, lastEnd] = [faults.length, 0]
   whenDue(world, faults, fault => {
     const end = inject(world, operator, fault)
     assumptions.sample()
-    toBegin--
+    pendingFaults--
     lastEnd = Math.max(lastEnd, clock.now() + (fault.ms ?? 0))
     if (fault.ms === undefined) repairs.push(end)
     else clock.at(clock.now() + fault.ms, end)
   })
   await catchingRejections(world, async () => {
-    while (!world.violation && (toBegin > 0 || clock.now() < lastEnd)) await pass(tick)
+    while (!world.violation && (pendingFaults > 0 || clock.now() < lastEnd)) await runFor(tick)
     await recover()
     if (repairs.length === 0 || world.violation) return
     // A lasting fault may cost a site its ticket only later.
-    await pass(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + one.acquireAfter)))
+    await runFor(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + one.acquireAfter)))
     for (const repair of repairs) repair()
     await recover()
   })
@@ -125,7 +125,7 @@ function advance(world: World, until: number): Promise<number> {
       } catch (error) {
         crashed(world, error)
       }
-      if (steps > mostStepsInTick) violate(world, 'livelock', `more than ${mostStepsInTick} events in ${tick} ms`)
+      if (steps > maxStepsPerTick) violate(world, 'livelock', `more than ${maxStepsPerTick} events in ${tick} ms`)
       if (steps === before || world.violation) resolve(steps)
       else void resolved.then(afterMicrotasks)
     }

@@ -4,9 +4,9 @@ import { decided, stepsIn } from '../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import { clusterAt } from './daemon-state.ts'
-import { type Machine, runs, type Site } from './world.ts'
+import { isRunning, type Machine, type Site } from './world.ts'
 
-export interface Demand {
+export interface ExpectedCount {
   readonly resource: string
   readonly promoted: boolean
   readonly count: number
@@ -16,14 +16,14 @@ export interface Demand {
  * How many instances of each resource should run. The scheduler is asked with the configuration and fail counts in force, but with the
  * true membership and resource states: so a controller with a wrong status section, or one that does not act, differs from it.
  */
-export function runnableIn(site: Site, tickets: readonly string[] | undefined): Demand[] {
-  const up = [...site.machines, ...site.remotes].filter(one => runs(one, 'node'))
+export function runnableIn(site: Site, tickets: readonly string[] | undefined): ExpectedCount[] {
+  const up = [...site.machines, ...site.remotes].filter(one => isRunning(one, 'node'))
   const cluster = up[0] && clusterAt(up[0])
   if (!cluster) return []
   const { cib, hosts } = cluster
   const nodes = cib.nodes.items.map((entry, i) => {
     const machine = up.find(one => hosts.get(one.nodeid) === i)
-    return machine ? present(entry, truthOf(machine, entry, cib)) : down(entry)
+    return machine ? present(entry, actualHistory(machine, entry, cib)) : down(entry)
   })
   const granted = tickets ? mapOf(tickets.map(name => [name, false] as const)) : cib.tickets
   const transition = decided(rec({ ...cib, quorate: true, nodes: new List(nodes), tickets: granted }))
@@ -48,7 +48,7 @@ function nameOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
 }
 
 /** The history of a node that knows the state of each resource. Fence devices run where they are believed to: they have no other state. */
-function truthOf(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own {
+function actualHistory(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own {
   const histories = new List((peer?.histories.items ?? []).filter(one => one.class === 'stonith'))
   let own: Own = unfenced(rec({ ...untouched, failures, histories }))
   for (const instance of new Set([...(machine.site?.primitives.keys() ?? []), ...machine.resources.keys()])) {

@@ -3,18 +3,18 @@ import type { TimedFault } from '../fault.ts'
 /** The two daemons that a machine may have. */
 export type Unit = 'node' | 'booth'
 
-const ofDaemons = ['kill', 'sigterm', 'sigstop', 'state-lost', 'state-stale', 'state-torn'] as const
-const ofMachines = ['power-off', 'power-off-in-write', 'disk-full', 'fsync-fails', 'clock-step'] as const
-const ofNetwork = ['partition', 'one-way-cut', 'packet-loss'] as const
-const ofAgents = ['agent-fails', 'agent-slow', 'agent-hangs'] as const
-const ofFencing = ['fencing-fails', 'fencing-slow'] as const
+const daemonKinds = ['kill', 'sigterm', 'sigstop', 'state-lost', 'state-stale', 'state-torn'] as const
+const machineKinds = ['power-off', 'power-off-in-write', 'disk-full', 'fsync-fails', 'clock-step'] as const
+const networkKinds = ['partition', 'one-way-cut', 'packet-loss'] as const
+const agentKinds = ['agent-fails', 'agent-slow', 'agent-hangs'] as const
+const fencingKinds = ['fencing-fails', 'fencing-slow'] as const
 const commands = ['replace', 'standby', 'maintenance', 'cleanup', 'confirm-fenced', 'grant', 'revoke'] as const
 export const kinds = [
-  ...ofDaemons,
-  ...ofMachines,
-  ...ofNetwork,
-  ...ofAgents,
-  ...ofFencing,
+  ...daemonKinds,
+  ...machineKinds,
+  ...networkKinds,
+  ...agentKinds,
+  ...fencingKinds,
   'resource-dies',
   ...commands,
 ] as const
@@ -53,17 +53,17 @@ export interface Fault extends TimedFault<Kind> {
 }
 
 const among = (some: readonly Kind[], kind: Kind): boolean => some.includes(kind)
-export const isDaemonFault = ({ kind }: Fault): boolean => among(ofDaemons, kind)
-export const isAgentFault = ({ kind }: Fault): boolean => among(ofAgents, kind)
-export const isFencingFault = ({ kind }: Fault): boolean => among(ofFencing, kind)
+export const isDaemonFault = ({ kind }: Fault): boolean => among(daemonKinds, kind)
+export const isAgentFault = ({ kind }: Fault): boolean => among(agentKinds, kind)
+export const isFencingFault = ({ kind }: Fault): boolean => among(fencingKinds, kind)
 
 /** `agent-slow stop web on a1 a2 for 12.5s` */
 export function faultText({ kind, on, ms, unit, subject, action, amount, when }: Fault): string {
   const size = kind === 'bid' ? String(amount) : amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
-  const place =
+  const target =
     kind === 'one-way-cut' ? `from ${on.join(' to ')}` : `${kind === 'partition' ? 'around' : 'on'} ${on.join(' ')}`
   const length = ms === undefined ? 'until repaired' : ms > 0 && `for ${ms / 1000}s`
-  return [kind, unit, action, subject, size, place, length, when && `at the next ${triggers[when]}`]
+  return [kind, unit, action, subject, size, target, length, when && `at the next ${triggers[when]}`]
     .filter(Boolean)
     .join(' ')
 }

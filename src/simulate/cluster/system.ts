@@ -27,8 +27,8 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
     bootId: () => String(process.machine.bootedAt),
     openUdp,
     openLinks: linksOver(openUdp),
-    openControl: async (_, served) => {
-      process.control = served
+    openControl: async (_, handlers) => {
+      process.control = handlers
       process.machine.sockets.add(process.unit)
       const close = async (): Promise<void> => {
         process.control = undefined
@@ -36,10 +36,10 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
       }
       return { sendLine: () => undefined, deliver: () => undefined, close }
     },
-    ask: async (_, asked, ms = 5000) => {
+    ask: async (_, body, ms = 5000) => {
       const awake = (): Promise<void> => new Promise(clock.soon)
       await awake()
-      const answer = await awaitWithTimeout(clock, ms, request(world, process.machine, 'node', asked).finally(awake))
+      const answer = await awaitWithTimeout(clock, ms, request(world, process.machine, 'node', body).finally(awake))
       if (answer === undefined) throw new Error(`no answer in ${ms} ms`)
       return answer
     },
@@ -47,23 +47,23 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
 }
 
 /** Now, after SIGCONT, or never. */
-export function whenRunning(process: Process, act: () => void): void {
+export function whenRunning(process: Process, action: () => void): void {
   if (!process.alive) return
-  if (process.stopped) process.stopped.push(act)
-  else act()
+  if (process.stopped) process.stopped.push(action)
+  else action()
 }
 
 /** One request to a control socket. Rejects as a real client does. */
-export function request(world: World, machine: Machine, unit: Unit, asked: object): Promise<Json> {
+export function request(world: World, machine: Machine, unit: Unit, body: object): Promise<Json> {
   return new Promise((resolve, reject) => {
     const to = machine.processes.get(unit)
-    const served = to?.control
-    if (!served) return reject(failure(machine.sockets.has(unit) ? 'ECONNREFUSED' : 'ENOENT', 'no daemon listens'))
+    const handlers = to?.control
+    if (!handlers) return reject(failure(machine.sockets.has(unit) ? 'ECONNREFUSED' : 'ENOENT', 'no daemon listens'))
     const hangUp = (): void => reject(new Error('the node hung up'))
     to.hangUps.add(hangUp)
     const serve = async (): Promise<void> => {
-      const read = readRequest(JSON.stringify(asked))
-      const answer = 'error' in read ? { error: read.error } : await served.answer(read as Request, 0)
+      const read = readRequest(JSON.stringify(body))
+      const answer = 'error' in read ? { error: read.error } : await handlers.answer(read as Request, 0)
       to.hangUps.delete(hangUp)
       if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
       else resolve(answer)

@@ -22,7 +22,7 @@ export interface World {
   /** The faults that last right now. */
   readonly faults: Set<Fault>
   readonly observers: Observer[]
-  readonly log: (who: string, text: string) => void
+  readonly log: (source: string, text: string) => void
   /** The first one. */
   violation?: Violation
 }
@@ -77,8 +77,8 @@ export interface Instance {
 export interface RunningAgent {
   readonly recurring: boolean
   /** The resource that it holds up, because a fault makes it slow or hang. */
-  readonly hinders: string | undefined
-  readonly probes: boolean
+  readonly faultyResource: string | undefined
+  readonly isProbe: boolean
   readonly timeout: number
   readonly kill: () => void
 }
@@ -91,7 +91,7 @@ export interface Process {
   /** What waits for SIGCONT; absent while it runs. */
   stopped?: (() => void)[] | undefined
   /** It got SIGTERM. */
-  leaving?: true
+  terminating?: true
   daemon?: Daemon
   /** Absent if it was killed. */
   exit?: Exit
@@ -118,7 +118,7 @@ export interface Observer {
   /** What takes this kind of signal from a daemon. */
   readonly handlerFor?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
   /** A state folder was lost, damaged or replaced by an older one. */
-  readonly forgot?: (machine: Machine, unit: Unit) => void
+  readonly stateLost?: (machine: Machine, unit: Unit) => void
 }
 
 export const folders: Readonly<Record<Unit, string>> = { node: '/var/lib/muster', booth: '/var/lib/booth' }
@@ -145,7 +145,7 @@ export function createWorld(
   const sites = setup.sites.map((site, i): Site => ({ ...site, ...(facts[i] as CibFacts), machines: [], remotes: [] }))
   const world: World = {
     ...{ setup, clock, net, sites, machines, satellites, faults: new Set(), observers: [] },
-    log: (who, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${who}: ${text}`),
+    log: (source, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${source}: ${text}`),
   }
   const drift = r.pick([0, 0.01])
 
@@ -209,7 +209,7 @@ export function violate(world: World, property: string, text: string): void {
 }
 
 /** Neither dead nor stopped by a signal. */
-export function runs(machine: Machine, unit: Unit): boolean {
+export function isRunning(machine: Machine, unit: Unit): boolean {
   const process = machine.processes.get(unit)
   return process?.daemon !== undefined && !process.stopped
 }
