@@ -6,7 +6,7 @@ import { type Behaviour, resourceAgent } from './resource-agent.ts'
 import { whenRunning } from './system.ts'
 import { type Process, type RunningAgent, violate, type World } from './world.ts'
 
-/** Every agent is installed, and sees only what a real one would: its arguments, environment and input. */
+/** Simulates the agents of one daemon. Every agent is installed, and receives only its arguments, environment and input. */
 export function agentsOf(world: World, process: Process, clock: Clock): AgentSystem {
   const { machine } = process
   return {

@@ -6,16 +6,16 @@ import { faultOn, isRunning, type Machine, memberOf, type Site, type World } fro
 
 /**
  * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
- * not keep to that, so this follows whether they did.
+ * not always satisfy that assumption, so this records whether they did.
  */
 export interface Assumptions {
   /** To be called at each tick and at each fault. */
   readonly sample: () => void
-  /** The site's member was in trouble, and in the last `acquire-after` the site never had the time and means to clear this machine. */
+  /** Whether the member could not renew its lease, and the site could not stop or fence this machine in the last `acquire-after`. */
   readonly excuses: (machine: Machine) => boolean
 }
 
-/** For a membership change, a fencing and a stop, with the timeouts of two-site setups. */
+/** The time needed for a membership change, a fencing and a stop, with the timeouts of two-site setups. */
 const clearingTime = 12_000
 
 export function watchAssumptions(world: World): Assumptions {
@@ -37,7 +37,7 @@ export function watchAssumptions(world: World): Assumptions {
     for (const one of site?.machines ?? []) recordOf(one).disruptedAt = now()
   }
 
-  /** A member that exits at its first SIGTERM answers for what its own machine still runs, also without a node there. */
+  /** A member that exits on its first SIGTERM is responsible for the resources on its machine, even if no node runs there. */
   const hasDependent = (machine: Machine): boolean =>
     [...booth.dependents.keys()].some(one => machine.resources.has(one))
 
@@ -86,7 +86,7 @@ export function watchAssumptions(world: World): Assumptions {
     },
     excuses: machine => {
       const { renewalFailedAt, activatedAt, clearableAt } = recordOf(machine)
-      // The site has to get its time, as the fastest clock counts it.
+      // Nothing is excused until `acquire-after` has passed since the end of the lease, as measured by the fastest clock.
       if (now() < (leaseEnds.get(machine.site) ?? 0) + 0.98 * ticket.acquireAfter) return false
       return renewalFailedAt > activatedAt - ticket.expire && clearableAt - clearingTime < now() - ticket.acquireAfter
     },
@@ -106,7 +106,7 @@ function canBeCleared(world: World, machine: Machine): boolean {
   const { booth } = world.setup
   const inSite = (name: string): boolean => machines.some(one => one.name === name)
   const faults = [...world.faults].filter(one => one.on.every(inSite))
-  // Under these the membership may never settle.
+  // Under these faults the membership may never settle.
   const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
   if (unsettled || machines.some(inMaintenance)) return false
   const fenceable =

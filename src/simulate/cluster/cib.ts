@@ -6,10 +6,10 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../../policy/input.ts'
 import type { SiteSetup } from './setup.ts'
 
-/** What the simulation needs to know of a CIB. */
+/** The facts that the simulation extracts from a CIB. */
 export interface CibFacts {
   readonly root: Element
-  /** Without fence devices. */
+  /** All primitives except fence devices. */
   readonly primitives: ReadonlyMap<string, Primitive>
   readonly tickets: readonly string[]
   /** Nodes have to unfence themselves before they start anything. */
@@ -20,12 +20,11 @@ export interface CibFacts {
 
 export interface Primitive {
   readonly agent: string
-  /** The outermost group or clone around it, or itself. */
+  /** The id of the outermost group or clone that contains the primitive, or else its own id. */
   readonly top: string
-  /** `clone-max` and `promoted-max`. */
   readonly cloneMax: number
   readonly promotedMax: number
-  /** A recurring monitor watches it in each of its roles. */
+  /** Whether the primitive has a recurring monitor for each of its roles. */
   readonly monitored: boolean
 }
 
@@ -57,12 +56,12 @@ export function factsOf(site: SiteSetup): CibFacts {
   return { root, unfences, primitives, tickets: [...tickets], longestInterval }
 }
 
-/** In a CIB in which the operator has a node or a resource in maintenance. */
+/** This string occurs in a CIB in which the operator has put a node or a resource into maintenance. */
 export const maintenanceMark = 'simulated-maintenance'
 
 export const edits = ['disable', 'move', 'reconfigure', 'change-agent', 'delete'] as const
 
-/** How an operator's CIB differs from the first one. */
+/** One version of the CIB, described by its differences from the initial CIB. */
 export interface Version {
   readonly serial: number
   /** `maintenance-mode`, the attribute `maintenance` of a node, or `is-managed=false` of a resource. */
@@ -112,12 +111,12 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
   return printXml(rewritten(root))
 }
 
-/** Of the version that a CIB, a parameter or an agent's name is from; 0 for the first. */
+/** Extracts the version's serial number from a CIB, a parameter or an agent's name. The initial version is 0. */
 export function serialOf(cib: string): number {
   return Number(/simulated-change-(\d+)/.exec(cib)?.[1] ?? 0)
 }
 
-/** Which version gave a resource the agent and parameters that it has in this one. */
+/** The serial number of the version that defined the agent and parameters which the resource has in this version. */
 export function definitionOf({ serial, edit }: Version, resource: string): number {
   return edit?.resource === resource && (edit.how === 'reconfigure' || edit.how === 'change-agent') ? serial : 0
 }

@@ -3,7 +3,7 @@ import { rec } from '../../core/value.ts'
 import { whenRunning } from './system.ts'
 import type { Machine, Process, World } from './world.ts'
 
-/** In place of TCP between parents and satellites: in order and without loss, until it breaks. */
+/** Simulates TCP between parents and satellites. A connection delivers in order and without loss until it breaks. */
 export interface Connections {
   /** As with real links, `Hello` opens a connection and `Release` closes it. */
   readonly send: (from: Process, to: Machine, message: Named) => void
@@ -20,7 +20,7 @@ interface Connection {
 }
 
 const latency = 1
-/** Without a reset from the other end, only missing heartbeats tell. */
+/** Without a reset from the peer, only missing heartbeats reveal that a connection is broken. */
 const heartbeatTimeout = 15_000
 
 export function createConnections(world: World): Connections {

@@ -24,7 +24,7 @@ interface Member {
 export function watchConvergence(world: World, oracle: Oracle, operator: Operator): Convergence {
   const { booth } = world.setup
   if (!booth) return { hasConverged: () => true, sample: () => undefined }
-  /** Members that have seen their cluster with quorum, or were told by the operator to own the ticket. */
+  /** Members that have seen their cluster with quorum, or have answered an operator's command. */
   const responsible = new WeakSet<Process>()
   const hosts = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
   const hasCluster = (machine: Machine): boolean => isRunning(machine, 'node') && isQuorate(machine)
@@ -40,7 +40,7 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
     })
   }
 
-  /** The last assumption: an owner that cannot see its resources stop keeps the ticket. */
+  /** The last assumption in the spec: an owner that cannot confirm that its resources have stopped keeps the ticket. */
   function mustKeep({ machine, status }: Member): boolean {
     if (status.state !== 'Leader') return false
     if (status.releasing && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true

@@ -9,7 +9,7 @@ import { decrypted } from '../../trace/encrypted.ts'
 import { maintenanceMark } from './cib.ts'
 import { isRunning, type Machine, type Site } from './world.ts'
 
-/* All that the simulation reads from the daemons' own state. Where a resource runs is never among it. */
+/* These functions read the daemons' own state. The simulation never uses them to learn where a resource runs. */
 
 export function clusterAt(machine: Machine): Cluster | undefined {
   const host = machine.processes.get('node')?.host
@@ -18,7 +18,7 @@ export function clusterAt(machine: Machine): Cluster | undefined {
   return controller && attributed(controller.replica.cluster, controller.attributes)
 }
 
-/** For the last configuration of each machine. */
+/** Caches the result of `inMaintenance` for the latest CIB of each machine. */
 const maintained = new WeakMap<Machine, { readonly source: string; readonly found: boolean }>()
 
 export function inMaintenance(machine: Machine): boolean {
@@ -37,13 +37,13 @@ export function isQuorate(machine: Machine): boolean {
   return host !== undefined && quorumInfo(host.node, host.state())?.quorate === true
 }
 
-/** No transition is open. */
+/** Whether the node has no transition in progress. */
 export function isSettled(machine: Machine): boolean {
   const host = machine.processes.get('node')?.host
   return host !== undefined && resourcesStatus(host.node, host.state())?.settled === true
 }
 
-/** The scheduler has the current value of each attribute of this node, and none that is private. */
+/** Whether the scheduler has the current value of each public attribute of this node, and of no private one. */
 export function attributesWritten({ processes, nodeid }: Machine): boolean {
   const host = processes.get('node')?.host
   if (!host) return false
@@ -52,7 +52,7 @@ export function attributesWritten({ processes, nodeid }: Machine): boolean {
   return [...current].every(([name, one]) => seen?.get(name)?.exact === (one.private ? undefined : one.current?.exact))
 }
 
-/** At the member of this site, if that runs beside a running node. */
+/** The ticket's status at this site's member, if the member and a node both run on one machine. */
 export function ticketAt({ machines }: Site): TicketStatus | undefined {
   const member = machines.find(one => isRunning(one, 'booth') && isRunning(one, 'node'))
   return (member?.processes.get('booth')?.daemon?.status() as MemberStatus | undefined)?.tickets[0]

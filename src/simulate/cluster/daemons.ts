@@ -36,16 +36,16 @@ import {
   type World,
 } from './world.ts'
 
-/** The machines and monitors of the spec by name. */
+/** Looks up a machine or monitor of the spec by name. */
 export type Spec = (name: string) => AnyMachine
 type Start = (process: Process) => Promise<Daemon>
 
 const restartDelay = 5000
 
-/** The nodes refuse their configuration. */
+/** Thrown when a configuration or an option of the simulation is invalid. */
 export class ConfigurationError extends Error {}
 
-/** Returns what boots the machines and starts the daemons that no fault keeps down, as firmware and systemd would. */
+/** Returns a function that boots the machines and starts the daemons that no fault keeps down, as firmware and systemd would. */
 export function supervisor(world: World, spec: Spec): () => void {
   const connections = createConnections(world)
   const units = world.machines.flatMap(machine =>
@@ -63,7 +63,7 @@ export function supervisor(world: World, spec: Spec): () => void {
   if (world.setup.booth?.floating) runFloating(world, spec)
   return () => {
     connections.check()
-    // For its monitor to find. An action that is in progress reports first.
+    // Marks the resource of a dead floating member as stopped, so that its monitor fails. An action in progress reports first.
     for (const one of world.setup.booth?.floating ? world.machines : [])
       if (!one.processes.has('booth') && one.resources.get(memberResource)?.failed === false)
         setInstance(world, one, memberResource, undefined)
@@ -116,7 +116,7 @@ async function runDaemon(world: World, process: Process, start: Start): Promise<
   }
   if (!process.alive) return
   world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
-  // The operator follows the advice in the refusal. A ring node has to manage unaided.
+  // The operator deletes a member's unusable state, as the error advises. A ring node has to recover unaided.
   if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)
   else if (error && !(error instanceof PortError) && !error.message.startsWith('--floating cannot read'))
     violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
@@ -153,7 +153,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
     configureNode(stack, machine.nodeid, {
       ...(isParent && { Parent: parentConfigOf(world) }),
       ...machineConfigs(conf),
-      // Small enough for these CIBs to meet them. A stuck agent must not hold up what a ticket waits for.
+      // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
       ControllerWords: { largestPart: 2000 },
       Controller: { initial: cluster, reloads: true, ...(!world.setup.booth && { window: 3 }) },
       Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
@@ -172,18 +172,18 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
 
 function cleanUpPredecessor(machine: Machine): void {
   dropUnrecordedDefinitions(machine)
-  // A real daemon finds them in its folder `in-flight`.
+  // A real daemon finds the orphaned agents in its folder `in-flight`.
   for (const orphan of machine.agents) orphan.kill()
 }
 
-/** A daemon answers only for those resources of the last one whose record has reached the disk. */
+/** A new daemon knows how a resource was started only if its predecessor's record has reached the disk. */
 function dropUnrecordedDefinitions({ disk, definitions }: Machine): void {
   const file = `${folders.node}/active-resources.json`
   let names: unknown[] = []
   try {
     names = (JSON.parse(disk.read(file)) as { probe: { name: string } }[]).map(one => one.probe.name)
   } catch {
-    // Lost or torn.
+    // The file is missing or truncated.
   }
   for (const resource of definitions.keys()) if (!names.includes(resource)) definitions.delete(resource)
 }

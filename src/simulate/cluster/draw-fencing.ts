@@ -11,7 +11,7 @@ export interface DrawnFencing {
   readonly summary: string
 }
 
-/** Fence devices that can fence each of these nodes if they are chosen rightly, among some that must not be used. */
+/** Draws fence devices that can fence every node if the fencer selects them correctly, and some that it must not use. */
 export function drawFencing(r: Random, names: readonly string[], ring: readonly string[]): DrawnFencing {
   const switches = new Map<string, PowerSwitch>()
   const devices: Tag[] = []
@@ -33,7 +33,7 @@ export function drawFencing(r: Random, names: readonly string[], ring: readonly 
   if (r.chance(0.15))
     add('disabled', listed, { supplies: [] }, [pairs('meta_attributes', 'disabled', { 'target-role': 'Stopped' })])
   if (r.chance(0.2)) {
-    // It has no host list, and switches this node whichever it is asked for. Its parameters or only `list` reveal that.
+    // This device has no host list and always switches the same node. Only its `port` parameter or its `list` action reveals that.
     const port = r.pick(names)
     add('fixed-port', port === names[0] ? { port } : {}, { plugs: plugged([port]) })
   }

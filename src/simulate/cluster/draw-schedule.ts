@@ -4,7 +4,7 @@ import { drawDrains, drawSiteFaults } from './draw-site-faults.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger, triggers } from './schedule.ts'
 import { arbitrator, namesIn, replica, type Setup, satelliteName } from './setup.ts'
 
-/** Kinds that matter to each other. A swarm is most of one of these, and a random subset of all kinds. */
+/** Sets of fault kinds that interact. A seed's swarm consists of most of one set and a random subset of all kinds. */
 const mixes: readonly (readonly Kind[])[] = [
   ['replace', 'replace', 'partition', 'power-off'],
   ['replace', 'standby', 'power-off', 'state-lost', 'state-stale'],
@@ -21,13 +21,13 @@ const ticketMixes: readonly (readonly Kind[])[] = [
 ]
 const actions = ['probe', 'probe', 'start', 'start', 'stop', 'stop', 'stop', 'monitor', 'notify', 'promote', 'demote']
 
-/** What the faults of one seed are drawn from. */
+/** The possible targets of the faults at one site. */
 interface Targets {
-  /** The machines of each site, and of the one that is hit. */
+  /** `sites` has the machine names of every site, and `names` those of the targeted site. */
   readonly sites: readonly (readonly string[])[]
   readonly names: readonly string[]
   readonly facts: CibFacts
-  /** Half of the faults hit this machine, so that they add up. */
+  /** About half of the faults target this machine, so that their effects combine. */
   readonly victim: string
 }
 
@@ -44,7 +44,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   const on = main.names.slice(0, 1)
   const faults = main.facts.tickets.map((subject): Fault => ({ at: 3000, kind: 'grant', on, subject, ms: 0 }))
   faults.push(...drawBackground(r, main, duration))
-  // Bursts hit the recovery from the fault before; long gaps let it complete.
+  // Short gaps interrupt the recovery from the previous fault. Long gaps let it complete.
   const longGap = r.pick([12_000, 25_000, 50_000])
   const gap = (): number => r.between(0, r.pick([20, 1000, 5000, longGap, longGap]))
   const triggered = r.pick([0, 0.2, 0.5])
@@ -62,14 +62,14 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   return faults.filter(one => !editsReplicated(setup, one)).sort((a, b) => a.at - b.at)
 }
 
-/** The checks of the operator's changes follow each site's own CIB, so replicated resources are changed only by `edit`. */
+/** The checks of CIB changes follow each site's own versions, so only `edit` may change a replicated resource. */
 function editsReplicated({ booth }: Setup, { kind, subject }: Fault): boolean {
   return (
     booth?.replicated === true && ['replace', 'maintenance'].includes(kind) && ['shop', replica].includes(subject ?? '')
   )
 }
 
-/** What happens to the resources of satellites. */
+/** Draws faults for the satellites that run resources. */
 function drawOnRemotes(r: Random, { satellites }: Setup, main: Targets, duration: number): Fault[] {
   const names = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
   const faults: Fault[] = []
@@ -81,7 +81,7 @@ function drawOnRemotes(r: Random, { satellites }: Setup, main: Targets, duration
   return faults
 }
 
-/** Faults of satellites themselves, and moves. */
+/** Draws faults of the satellites themselves, and commands that move satellites between parents. */
 function drawSatellites(r: Random, { satellites, sites }: Setup, duration: number): Fault[] {
   const faults: Fault[] = []
   const parents = sites.slice(0, 1).flatMap(namesIn)
@@ -95,7 +95,7 @@ function drawSatellites(r: Random, { satellites, sites }: Setup, duration: numbe
   return faults
 }
 
-/** Commands and failures that move a ticket cleanly, for the other faults to interrupt. */
+/** Draws commands and handler failures that cause a clean handover of the ticket, which other faults can interrupt. */
 function drawRegistry(r: Random, { booth, sites }: Setup, duration: number): Fault[] {
   const members = sites.map(site => namesIn(site).slice(0, 1))
   const bid = (at: number, on: readonly string[], amount: number): Fault => ({
@@ -116,7 +116,7 @@ function drawRegistry(r: Random, { booth, sites }: Setup, duration: number): Fau
   return faults
 }
 
-/** What tends to come along: maintenance is for restarting a daemon, a change gets corrected, and a site is cut off while it is busy. */
+/** Draws faults that often accompany `fault`: a restart during maintenance, a second CIB change, or a CIB change during a partition. */
 function drawRelatedFaults(r: Random, fault: Fault, { sites, names, facts }: Targets): Fault[] {
   const { at, kind, on, ms = 0 } = fault
   if (facts.primitives.size === 0 || r.chance(0.5)) return []
@@ -131,7 +131,7 @@ function drawRelatedFaults(r: Random, fault: Fault, { sites, names, facts }: Tar
   return []
 }
 
-/** Conditions for the whole run. A slow step widens the window in which the other faults can hit it. */
+/** Draws faults that last for the whole run. A slow action widens the window in which other faults can interrupt it. */
 function drawBackground(r: Random, { sites, names, victim }: Targets, duration: number): Fault[] {
   const throughout = { at: 6000, on: names, ms: duration + 10_000 }
   const chances: readonly (readonly [number, Fault])[] = [
@@ -172,7 +172,7 @@ function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, vic
         ...lasting(),
       }))
     case 'state-stale':
-      // The assumptions allow a booth member to lose its state, but not to get an old one back.
+      // The assumptions allow a booth member to lose its state, but not to revert to an older one.
       return [{ ...inSite, unit: 'node', amount: r.between(1, 40) }]
     case 'clock-step':
       return [{ ...one, amount: r.pick([-1, 1]) * r.pick([2, 30, 3600]) }]

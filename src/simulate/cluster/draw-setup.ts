@@ -30,7 +30,7 @@ ${handler ? 'before-acquire-handler = simulated' : ''}
 ${manual ? 'mode = manual' : ''}
 `
 
-/** A random topology with random CIBs. */
+/** Draws a random topology with random CIBs. */
 export function drawSetup(r: Random): Setup {
   const geo = r.chance(0.3)
   const lossPolicy = r.pick(['stop', 'stop', 'fence'])
@@ -68,7 +68,7 @@ export function drawSetup(r: Random): Setup {
   }
 }
 
-/** With limits small enough for so few to meet them. */
+/** The limits of the parents are low, so that a few satellites reach them. */
 function drawSatellites(r: Random, tickets: boolean): SatellitesSetup | undefined {
   if (!r.chance(0.15)) return undefined
   const limits = { window: 2, retries: 2, ...r.pick([{}, { history: 12, mark: 3 }]) }
@@ -76,7 +76,7 @@ function drawSatellites(r: Random, tickets: boolean): SatellitesSetup | undefine
   return { ...drawn, limits, remotes: tickets ? 0 : r.pick([0, 1, 2, 2]) }
 }
 
-/** What is banned from the satellites is recovered during their grace period. */
+/** Bans some resources from the satellites. Such resources are recovered even during a satellite's grace period. */
 function drawBans(r: Random, ids: readonly string[], remotes: readonly string[]): Tag[] {
   return ids
     .filter(() => r.chance(0.5))
@@ -90,7 +90,7 @@ function drawConf(r: Random, names: readonly string[], site: number, geo: boolea
   const nodes = names.map((name, i) =>
     section('node', `name: ${name}`, `nodeid: ${i + 1}`, `ring0_addr: 10.0.${site}.${i + 1}`),
   )
-  // Most seeds let an idle token rest early: its rotations are the dearest part of a run.
+  // Most seeds hold an idle token early, because its rotations are the most expensive part of a run.
   const idling = r.chance(0.9) ? ['seqno_unchanged_const: 3', 'merge: 1000'] : []
   const token = [`token: ${geo ? 1500 : r.pick([1000, 3000, 3000])}`, 'token_coefficient: 0']
   const pair = names.length === 2 && r.chance(0.9) ? ['two_node: 1', `wait_for_all: ${r.between(0, 1)}`] : []

@@ -4,7 +4,7 @@ import { arbitrator, namesIn, type Setup } from './setup.ts'
 
 // Sequences of commands and faults that independent draws hardly ever produce. The other faults of a seed interrupt them.
 
-/** `here` is the site that gets the first grant, most of the time. */
+/** In most draws, `primary` is the site that gets the first grant. */
 interface Sites {
   readonly primary: readonly string[]
   readonly backup: readonly string[]
@@ -14,7 +14,7 @@ type Sequence = (r: Random, at: number, sites: Sites) => Fault[]
 const member = (names: readonly string[]): readonly string[] => names.slice(0, 1)
 const lasting = (r: Random): Pick<Fault, 'ms'> => (r.chance(0.5) ? {} : { ms: r.between(20_000, 70_000) })
 
-/** Maintenance mode, then the nodes are shut down, and then the member. */
+/** The operator enables maintenance, and shuts down the nodes and the booth member. */
 const upgrade: Sequence = (r, at, { primary }) => {
   const ms = r.between(35_000, 70_000)
   const scope = r.pick([{ action: 'cluster' }, { action: 'node' }])
@@ -36,7 +36,7 @@ const rebootWithoutNodes: Sequence = (r, at, { primary }) => {
 
 const shutDownCluster: Sequence = (r, at, { primary }) => [{ at, kind: 'sigterm', unit: 'node', on: primary, ...lasting(r) }]
 
-/** A member is away during a revoke, a grant or both. The new owner then dies. */
+/** A member is down or partitioned during a revoke, a grant or both. The new owner may then lose power. */
 const missedCommands: Sequence = (r, at, { primary, backup }) => {
   const away = r.pick([member(backup), [arbitrator]])
   const owner = member(r.pick([primary, primary, backup]))
@@ -50,7 +50,7 @@ const missedCommands: Sequence = (r, at, { primary, backup }) => {
   ]
 }
 
-/** The resource of the ticket is changed or restarted, and its site may die meanwhile. */
+/** The ticket's resource is edited or restarted, and its site may lose power meanwhile. */
 const changeReplicated: Sequence = (r, at, { primary }) => {
   const on = [r.pick(primary)]
   const dies = (name: string): Fault => ({

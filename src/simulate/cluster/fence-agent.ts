@@ -4,7 +4,7 @@ import { bothSupplies, type PowerSwitch } from './setup.ts'
 import { faultOn, type Machine, type Site, setPower, type World } from './world.ts'
 
 const [ok, failed, isOff] = [{ code: 0 }, { code: 1 }, { code: 2 }]
-/** After so long, the operator switches on a machine that fencing has left off. */
+/** The delay after which the operator powers on a machine that fencing has left off. */
 const manualBootDelay = 30_000
 
 /** A fence agent on `machine`, and the power switch behind it. */
@@ -34,7 +34,7 @@ export function fenceAgent(world: World, machine: Machine, { file, input = '' }:
     yield r.between(20, longest)
     if (action !== 'on') switchPower(world, target, device, 'off')
     if (action !== 'off') switchPower(world, target, device, 'on')
-    // The target may be back before the agent has said that it was off.
+    // The target may have rebooted before the agent reports success.
     yield r.between(20, longest)
     return ok
   }

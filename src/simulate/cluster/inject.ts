@@ -29,7 +29,7 @@ export function whenDue({ clock, observers }: World, faults: readonly Fault[], b
   observers.push({ handlerFor: (_, kind) => (kind in triggers ? () => fire(kind) : undefined) })
 }
 
-/** Begins a fault, and returns what ends it. Many kinds need only be in `world.faults`: disks, clocks and agents look there. */
+/** Begins a fault and returns a function that ends it. Many kinds act only through `world.faults`, which disks, clocks and agents read. */
 export function inject(world: World, operator: Operator, fault: Fault): () => void {
   world.log('schedule', faultText(fault))
   world.faults.add(fault)

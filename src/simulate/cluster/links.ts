@@ -12,7 +12,7 @@ const codec: Codec = {
   decode: bytes => ({ message: frameOf(bytes), from: undefined }),
 }
 
-/** In place of TLS: simulated datagrams, which have any size and a true source, and fail in more ways than connections. */
+/** Replaces TLS with datagrams of any size and with an authentic source. They can fail in more ways than connections can. */
 export function linksOver(openUdp: System['openUdp']): OpenLinks {
   return async ({ self, port, addresses, receive }) => {
     const udp = await openUdp({

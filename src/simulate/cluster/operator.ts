@@ -6,17 +6,17 @@ import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
 import { isRunning, type Machine, memberOf, type Site, violate, type World } from './world.ts'
 
-/** Gives commands through control sockets, and remembers the answers. */
+/** The simulated administrator, who sends commands to control sockets and records the answers. */
 export interface Operator {
-  /** Returns what undoes it, if it is a command that lasts. */
+  /** Sends a command. For standby and maintenance, it returns a function that undoes the command. */
   readonly command: (fault: Fault, machine: Machine) => (() => void) | undefined
   readonly endMaintenance: (site: Site) => void
   /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too. */
   readonly overwrote: (site: Site, serial: number) => boolean
   readonly version: (site: Site, serial: number) => Version
-  /** Whether the answers leave no doubt that it is. */
+  /** Whether the answers prove that the machine is in standby. */
   readonly inStandby: (machine: Machine) => boolean
-  /** Whether a member confirmed a grant, and no revoke has been sent since that grant was. */
+  /** Whether a member has confirmed a grant that was sent after the last revoke. */
   readonly granted: () => boolean
   readonly waiting: () => boolean
   /** Whether a restart of a resource was sent to this site. */
@@ -36,7 +36,7 @@ export function createOperator(world: World): Operator {
   )
   const standbys: { readonly machine: Machine; readonly on: boolean; readonly alone: boolean; done: boolean }[] = []
   const restarted = new Set<Site | undefined>()
-  /** Where a manual ticket may be granted. */
+  /** The member at which a manual ticket may currently be granted. */
   let manualOwner: Machine | undefined
   let [revokedAt, grantedAt, grantSentAt, pending] = [-1, -1, -1, 0]
 
@@ -69,7 +69,7 @@ export function createOperator(world: World): Operator {
     if (await submit(machine, 'node', `change ${next.serial} of the CIB`, body)) next.acknowledged = clock.now()
   }
 
-  /** Only the operator keeps a manual ticket from two sites. This one grants it elsewhere only after a successful revoke at the owner. */
+  /** Only the operator prevents two owners of a manual ticket. It grants elsewhere only after a successful revoke at the owner. */
   async function setManualTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<void> {
     const at = manualOwner ?? machine
     if (kind === 'grant') manualOwner = at
@@ -106,7 +106,7 @@ export function createOperator(world: World): Operator {
       (await submit(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })) !== undefined
   }
 
-  /** Only of a machine that is off, and the operator keeps it so until the answer. */
+  /** Confirms fencing only for a machine that is off, and keeps that machine off until the answer arrives. */
   async function confirmFenced(machine: Machine): Promise<void> {
     if (machine.on) return
     const held: Fault = { at: clock.now(), kind: 'power-off', on: [machine.name] }

@@ -21,15 +21,15 @@ export const monitors = [
   'QuorumOfItsRing',
 ]
 
-/** Feeds the monitors of `spec/promises.mu`, `spec/ticket/convergence.mu` and `spec/quorum-laws.mu` with what happens on the machines. */
+/** Reports the ground truth to the monitors of `spec/promises.mu`, `spec/ticket/convergence.mu` and `spec/quorum-laws.mu`. */
 export interface Oracle {
-  /** `text` describes the violation, should there be one. */
+  /** Sends a signal to the monitors that span all sites. `text` describes the violation, if the signal causes one. */
   readonly sendSignal: (signal: Named, text: () => string) => void
   readonly activity: () => Activity
   readonly quorumsIntersect: (site: Site) => boolean
   /** Whether any daemon of this kind has lost stored state. */
   readonly stateLost: (unit: Unit) => boolean
-  /** How often a resource was active at both sites after the faults had left the assumptions. */
+  /** How often a resource was active at both sites under faults that exceeded the assumptions. */
   readonly excused: () => number
 }
 
@@ -51,7 +51,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   function sendToSite({ site, nodeid, name }: Machine, signal: object): void {
     sendSignal(site && local.get(site), signal, nodeid, () => `${name} reports ${JSON.stringify(signal)}`)
   }
-  /** In true time, whatever the member's clock says. */
+  /** Reports a lease in true time, corrected for the drift of the member's clock. */
   function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
     const index = world.sites.indexOf(site as Site)
     sendSignal(allSites, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
@@ -111,7 +111,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   }
 }
 
-/** What needs the ticket and what needs its absence are never active at one site. */
+/** Checks that a resource that needs the ticket and one that needs its absence are never both active at one site. */
 function checkOpposites(world: World, machine: Machine, resource: string, promoted: boolean): void {
   const { site } = machine
   if (resource !== replica && !isShared(world, resource, promoted)) return

@@ -11,7 +11,7 @@ import { type ExpectedCount, runnableIn } from './runnable.ts'
 import { reachDevices } from './setup.ts'
 import { faultOn, isRunning, type Machine, type Site, violate, type World } from './world.ts'
 
-/** No agent has run for so long in an idle cluster. */
+/** A machine is idle only if no agent, except recurring monitors, has ended on it for this time. */
 const quietTime = 3000
 
 /** Whether the clusters have recovered as far as the remaining faults allow. With `overdue`, it is a violation if not. */
@@ -27,7 +27,7 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
   // A floating member keeps a manual grant in its cluster's CIB alone, and no other member restores it.
   const grantLost = oracle.stateLost('booth') || (booth?.manual && booth.floating && oracle.stateLost('node'))
   const wanted = expectedCounts(world, sites, operator.granted() && !grantLost)
-  // The monitor has forgotten a holder that was excused, so there the count on the machines decides.
+  // The monitor no longer counts an excused holder, so after an excused overlap it gets only the roles whose true count is wrong.
   const monitored = oracle.excused() > 0 ? wanted.filter(one => one.found !== one.count) : wanted
   const runnable = mapOf(monitored.map(({ role, count }) => [role, count] as const))
   if (!overdue && !recovered(oracle.activity(), runnable, idle)) return false
@@ -47,7 +47,7 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
   return true
 }
 
-/** There is quorum, and some member can fence each node. */
+/** A site must recover despite the remaining faults if it has quorum and can fence each node. */
 function mustRecover(world: World, site: Site): boolean {
   const staying = site.machines.filter(one => !keptDown(world, one, 'node'))
   const unimpaired = staying.filter(
@@ -75,14 +75,14 @@ interface ComparedCount extends ExpectedCount {
   readonly found: number
 }
 
-/** `owed`: some site has to own the ticket once everything is repaired. */
+/** Compares expected with actual instance counts. With `mustBeOwned`, some site has to own the ticket once all faults are repaired. */
 function expectedCounts(world: World, sites: readonly Site[], mustBeOwned: boolean): ComparedCount[] {
   const repaired = world.faults.size === 0
   const manual = world.setup.booth?.manual === true
-  // A manual grant has no lease, and so stays in a cluster whose member is down. With `true` it is on standby.
+  // A manual grant has no lease, so it stays in a cluster whose member is down. In the CIB's map, `true` means standby.
   const hasGrant = (site: Site): boolean => site.machines.some(one => clusterAt(one)?.cib.tickets.get('shop') === false)
   const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && hasGrant(site)))
-  // It is also restored only by the member of its own site, whose resource an operator may have deleted.
+  // Only the site's own member restores a manual grant, and the operator may have deleted that member's resource.
   const owner =
     repaired && !(manual && (actual || !sites.every(ticketAt))) ? expectedOwner(sites, actual, mustBeOwned) : actual
   // A revoke that the member's exit has interrupted leaves a manual ticket on standby until the member is back.
@@ -96,7 +96,7 @@ function expectedCounts(world: World, sites: readonly Site[], mustBeOwned: boole
     runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(expected => {
       const { resource, promoted } = expected
       const shared = isShared(world, resource, promoted)
-      // What an unchecked site still holds is a matter of safety alone.
+      // A resource that an unchecked site still holds is subject only to the safety properties.
       if (shared && (owner ? site !== owner : !repaired)) return []
       if (shared && holdersOf(world, resource, promoted).some(one => !sites.includes(one.site as Site))) return []
       const found = holdersOf(shared ? world : site, resource, promoted).length
@@ -105,7 +105,7 @@ function expectedCounts(world: World, sites: readonly Site[], mustBeOwned: boole
   )
 }
 
-/** Without faults: a site that bids 0 has released the ticket, a higher bid with fail-back has it, and a bid gets a free one. */
+/** Without faults, a site that bids 0 releases the ticket, a higher bid with fail-back takes it, and a bidder gets a free ticket. */
 function expectedOwner(sites: readonly Site[], actual: Site | undefined, mustBeOwned: boolean): Site | undefined {
   const bidOf = (site: Site): number => ticketAt(site)?.bid?.value ?? 0
   const eligible = sites.filter(site => ticketAt(site) && ticketAt(site)?.bid?.value !== 0)
@@ -115,7 +115,7 @@ function expectedOwner(sites: readonly Site[], actual: Site | undefined, mustBeO
   return mustBeOwned || wanted ? eligible[0] : undefined
 }
 
-/** `ChangesKept` follows the revisions that nodes report. This compares what really runs with what the operator was told. */
+/** Compares the running resources with the acknowledged commands. `ChangesKept` checks only the revisions that nodes report. */
 function checkChanges(world: World, operator: Operator, machine: Machine, quorumsIntersect: boolean): void {
   const { name, site, resources, definitions } = machine
   const member = site?.remotes.includes(machine) ? site.machines.find(one => isRunning(one, 'node')) : machine

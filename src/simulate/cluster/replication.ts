@@ -13,7 +13,7 @@ import { decrypted } from '../../trace/encrypted.ts'
 import { clusterAt } from './daemon-state.ts'
 import { folders, isRunning, type Machine, type Site, violate, type World } from './world.ts'
 
-/** The replication of a site's member, which accepts copies and sends each change. */
+/** The replication service of a site's member. It accepts copies and sends each change. */
 export function simulatedReplication(
   replica: AnyMachine,
   machine: Machine,

@@ -6,7 +6,7 @@ import { isAgentFault, type Kind } from './schedule.ts'
 import { request } from './system.ts'
 import { type Instance, type Machine, setInstance, violate, type World } from './world.ts'
 
-/** An agent's process: it yields the milliseconds that it works for, and returns how it exits. */
+/** An agent's process. It yields the duration of each step in milliseconds, and returns its exit code and output. */
 export type Steps = Generator<number, { readonly code: number; readonly output?: string }>
 
 export interface Behaviour {
@@ -20,7 +20,7 @@ export interface Behaviour {
 const runningPromoted = 8
 const failedPromoted = 9
 const lsbStopped = 3
-/** These suffer the faults of the actions that they stand in for. */
+/** A fault that targets the action on the right also affects the action on the left. */
 const faultActions: Readonly<Record<string, string>> = {
   migrate_to: 'stop',
   migrate_from: 'start',
@@ -67,7 +67,7 @@ export function resourceAgent(
     if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
       yield* setScore(world, machine, resource)
     if (!isStatus || code === codes.ok) return { code, output: 'active' }
-    // Neither has a word for "failed, and still active" that would not read as stopped.
+    // Init scripts and systemctl have no code for "failed, but still active" that the daemon would not interpret as stopped.
     return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
   }
   return {
@@ -89,12 +89,12 @@ function report(world: World, machine: Machine, signal: object): void {
   for (const one of world.observers) one.agent?.(machine, signal)
 }
 
-/** As `crm_master` does, it waits for the daemon, though not for long. */
+/** Sets the promotion score as `crm_master` does, and waits up to 500 ms for the daemon's answer. */
 function* setScore(world: World, machine: Machine, resource: string): Generator<number, void> {
   const instance = machine.resources.get(resource)
   const value = instance ? String(instance.promoted ? 10 : 5) : null
   if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
-  // As ping and PAF do.
+  // The agent also sets a dampened and a private attribute, as the ping and PAF agents do.
   for (const more of [
     { name: 'dampened', dampen: 2000 },
     { name: 'private', private: true },
@@ -107,7 +107,7 @@ function* setScore(world: World, machine: Machine, resource: string): Generator<
   for (let tries = 0; waiting && tries < 10; tries++) yield 50
 }
 
-/** The resource travels whatever the state of the ring, and sometimes although the agent reports a failure. */
+/** Moves the resource regardless of the ring's state, sometimes even if the agent reports a failure. Returns whether it moved. */
 function migrate(
   world: World,
   source: Machine,
@@ -127,7 +127,7 @@ function migrate(
   return true
 }
 
-/** A stop by another agent, or of another address, would leave a real resource running. */
+/** Checks that a resource is stopped with the agent and parameters of its start. Any other stop would leave a real resource running. */
 function trackDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
   const { definitions, resources, name } = machine
   const started = definitions.get(resource) ?? definition
@@ -141,7 +141,7 @@ function trackDefinition(world: World, machine: Machine, resource: string, actio
     )
 }
 
-/** A resource counts as active from the beginning of its start to the end of a successful stop; so it is with promotion. */
+/** A resource is active from the beginning of its start to the end of a successful stop, and likewise promoted from promote to demote. */
 function* perform(
   world: World,
   machine: Machine,

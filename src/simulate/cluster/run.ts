@@ -12,7 +12,7 @@ import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
 import { createWorld, type Violation, violate, type World } from './world.ts'
 
-/** With a schedule, this determines a run. */
+/** A trial and a fault schedule together determine a run. */
 export interface Trial {
   readonly spec: Spec
   readonly setup: Setup
@@ -23,22 +23,22 @@ export interface Trial {
 }
 
 export interface Run {
-  /** Those that had begun by its end. */
+  /** The faults whose scheduled time the run has reached. */
   readonly faults: readonly Fault[]
   readonly violation: Violation | undefined
   readonly steps: number
-  /** Milliseconds. */
+  /** Simulated time in milliseconds. */
   readonly simulated: number
   readonly excused: number
 }
 
 const tick = 500
-/** Beside the longest monitor interval, and the time in which an agent is slow or hangs. */
+/** The time allowed for recovery. The longest monitor interval and the longest timeout of a faulty agent are added to it. */
 const recoveryTime = 180_000
 const satelliteTime = 90_000
 const maxStepsPerTick = 500_000
 
-/** Plays the schedule; awaits recovery with the faults that last until repaired; repairs those; and awaits recovery again. */
+/** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
   { spec, setup, facts, seed, observe }: Trial,
   faults: readonly Fault[],
@@ -110,13 +110,13 @@ export async function runSchedule(
   }
 }
 
-/** Services use promises. After each event all their continuations run, as in Node's own loop, so their order is determined. */
+/** Runs events up to `until`. All promise continuations run after each event, as in Node's event loop, so the order is deterministic. */
 function advance(world: World, until: number): Promise<number> {
   return new Promise(resolve => {
     const resolved = Promise.resolve()
     let steps = 0
     const counted = (): boolean => ++steps > 0
-    // A tick that a microtask asks for comes when there are no more microtasks.
+    // A `nextTick` callback that a microtask schedules runs only when the microtask queue is empty.
     const afterMicrotasks = (): void => process.nextTick(next)
     function next(): void {
       const before = steps

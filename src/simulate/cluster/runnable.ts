@@ -13,8 +13,8 @@ export interface ExpectedCount {
 }
 
 /**
- * How many instances of each resource should run. The scheduler is asked with the configuration and fail counts in force, but with the
- * true membership and resource states: so a controller with a wrong status section, or one that does not act, differs from it.
+ * Computes how many instances of each resource should run. The scheduler gets the current configuration and fail counts, but the true
+ * membership and resource states. The result therefore exposes a controller that has a wrong status section or does not act.
  */
 export function runnableIn(site: Site, tickets: readonly string[] | undefined): ExpectedCount[] {
   const up = [...site.machines, ...site.remotes].filter(one => isRunning(one, 'node'))
@@ -47,7 +47,7 @@ function nameOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
   return number === null ? name : `${name}:${number}`
 }
 
-/** The history of a node that knows the state of each resource. Fence devices run where they are believed to: they have no other state. */
+/** Builds a node's operation history from the true resource states. Fence devices have no true state, so they keep their history. */
 function actualHistory(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own {
   const histories = new List((peer?.histories.items ?? []).filter(one => one.class === 'stonith'))
   let own: Own = unfenced(rec({ ...untouched, failures, histories }))

@@ -10,29 +10,29 @@ import { isRunning, type Machine, type Process, violate, type World } from './wo
 
 export const satelliteMonitors = ['Bonds']
 
-/** One client of process groups on each satellite and parent, which counts aloud and checks what it hears. */
+/** One CPG client on each satellite and parent. Each multicasts consecutive numbers and checks the numbers that it receives. */
 export interface SatelliteClients {
-  /** What is still amiss, once all faults are over. */
+  /** Describes a client that has not recovered, if there is one. It applies once all faults have ended. */
   readonly problem: () => string | undefined
-  /** A satellite without a parent, although it runs and a parent has quorum. Drains are no excuse. */
+  /** Describes a running satellite that has no quorate parent although one exists. A drained parent counts too. */
   readonly orphan: () => string | undefined
 }
 
 interface Client {
-  /** Tells the starts of a daemon apart. */
+  /** Distinguishes the incarnations of a daemon. */
   readonly pid: number
   readonly group: string
   sent: number
   quorate: boolean
   members: ReadonlySet<number>
-  /** By sender the last number, and the senders after which a gap has been reported. */
+  /** The last number received from each sender, and the senders for which a gap or a departure has been reported. */
   readonly received: Map<number, number>
   readonly gapAllowed: Set<number>
 }
 
 /** No real client has this number. */
 const client = 1_000_000
-/** So many of its own messages may be under way when a client counts as recovered. */
+/** A client counts as recovered with at most this many of its own messages undelivered. */
 const maxInFlight = 2
 
 export function runSatelliteClients(world: World, spec: Spec): SatelliteClients {
@@ -87,7 +87,7 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
       case 'Attached':
       case 'Reached':
         return signal => {
-          // Thousands of satellites in one monitor would cost more than all else.
+          // With thousands of satellites, this monitor would dominate the run time.
           if (satellites.length <= groupSize * 10) monitor.sendSignal(signal, machine.nodeid)
           const broken = monitor.broken()
           if (broken) violate(world, broken.property, `${machine.name} goes back in the order (${broken.site})`)

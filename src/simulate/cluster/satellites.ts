@@ -9,7 +9,7 @@ import { agentsOf } from './agents.ts'
 import type { Connections } from './connections.ts'
 import type { Machine, Process, World } from './world.ts'
 
-/** Every third satellite of a drawn cluster prefers a parent. */
+/** With `preferring`, every third satellite prefers the last parent. */
 export function parentConfigOf({ satellites, sites, setup }: World): MachineConfig {
   const ids = sites[0]?.machines.map(one => one.nodeid) ?? []
   const prefers = (i: number) => (setup.satellites?.preferring && i % 3 === 0 ? ids.slice(-1) : [])
@@ -19,7 +19,7 @@ export function parentConfigOf({ satellites, sites, setup }: World): MachineConf
   }
 }
 
-/** The system of a parent: what it sends to a satellite goes over a connection, and not to the ring's sockets. */
+/** Wraps a parent's system so that messages to satellites use connections instead of the ring's sockets. */
 export function withSatellites(world: World, connections: Connections, process: Process, system: System): System {
   const satellites = new Map(world.satellites.map(one => [one.nodeid, one]))
   return {
@@ -36,7 +36,7 @@ export function withSatellites(world: World, connections: Connections, process: 
   }
 }
 
-/** The host and state file of a satellite. On SIGTERM it leaves its parent first. */
+/** Starts the daemon of a satellite. On SIGTERM it leaves its parent before it exits. */
 export function startSimulatedSatellite(
   world: World,
   spec: (name: string) => AnyMachine,

@@ -18,14 +18,14 @@ export const kinds = [
   'resource-dies',
   ...commands,
 ] as const
-/** Drawn apart, for the setups that have bids or a handler. */
+/** These kinds are drawn separately, for setups with bids or a `before-acquire-handler`. */
 export const registryKinds = ['bid', 'release', 'handler-fails', 'handler-hangs'] as const
-/** Drawn apart, for the setups with replication: `resources --restart` and `--meta` of the ticket's resource. */
+/** These kinds are drawn separately, for setups with replication: `resources --restart` and `--meta` on the ticket's resource. */
 export const replicationKinds = ['restart', 'edit'] as const
 export const satelliteKinds = ['move-satellites'] as const
 export type Kind = (typeof kinds | typeof registryKinds | typeof replicationKinds | typeof satelliteKinds)[number]
 
-/** Signals of a daemon that a fault can wait for. Drawn times alone hardly ever hit the milliseconds after one. */
+/** The daemon signals that can trigger a fault. A random time would rarely fall in the milliseconds after such a signal. */
 export const triggers = {
   Regular: 'new ring',
   Serving: 'first transition of a ring',
@@ -39,16 +39,16 @@ export type Trigger = keyof typeof triggers
 export interface Fault extends TimedFault<Kind> {
   /** Names of machines. A one-way cut is from the first to the second. */
   readonly on: readonly string[]
-  /** How long it lasts; a daemon or machine stays down for so long. Absent: until the operator repairs everything. */
+  /** The duration, or the downtime of a daemon or machine. If it is absent, the fault lasts until the repair phase of the run. */
   readonly ms?: number
-  /** It begins at the first such signal after `at`. */
+  /** The fault begins at the first such signal after `at`, or after a timeout if none is emitted. */
   readonly when?: Trigger
   readonly unit?: Unit
-  /** A resource or a ticket. A fault of agents without one hits all resources. */
+  /** A resource or a ticket. An agent fault without a subject affects all resources. */
   readonly subject?: string
   /** The action of an agent, the edit of a CIB, the scope of maintenance, or `failback`. */
   readonly action?: string
-  /** Percent of packets; seconds of a clock step, or of the age of a stale state; a bid. */
+  /** The percentage of lost packets, the seconds of a clock step, the age of a stale state in seconds, or the value of a bid. */
   readonly amount?: number
 }
 

@@ -65,7 +65,7 @@ test('a cleanup during the first run of a monitor does not block the transition'
   expect((await play(pair(), slow, cleanup)).violation).toBeUndefined()
 })
 
-test('satellites go on when all parents have restarted', async () => {
+test('satellites are adopted again after all parents have restarted', async () => {
   const setup = { ...pair(), satellites: { count: 3, groupSize: 3, speakEvery: 500, preferring: false } }
   const { violation, log } = await play(setup, { ...kill, at: 5000, on: ['a1', 'a2'], ms: 100 })
   expect(violation).toBeUndefined()

@@ -1,3 +1,23 @@
+/*
+ * Deterministic simulation of whole clusters. The production daemons run on simulated clocks, networks, disks and agents, while
+ * faults and operator commands are injected. Properties are checked against the ground truth: the resources that are really active
+ * on each machine. The schedule of a run that violates a property is shrunk to a counterexample.
+ *
+ * A seed determines the cluster, the faults and all timing. Adding or reordering a random draw changes the run of every known seed.
+ *
+ * A `Machine` is a simulated computer, not a machine of a spec. A unit is one of its daemons: a ring node or satellite (`node`), or
+ * a booth member. A site is one cluster. A remote is a satellite that runs resources. `r` is a seeded random generator.
+ *
+ * Read the files in this order:
+ * 1. The data of a run: `setup`, `schedule`, `world`, `cib`.
+ * 2. The main loop: this file, `run`, `inject`, `operator`.
+ * 3. The daemons: `spec`, `daemons`, `satellites`, `replication`.
+ * 4. Their environment: `system`, `disk`, `connections`, `agents`, `resource-agent`, `fence-agent`.
+ * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `satellite-clients`.
+ * 6. Recovery checks: `recovery`, `runnable`, `convergence`.
+ * 7. Random clusters and faults: `draw-setup`, `draw-fencing`, `draw-schedule`, `draw-site-faults`.
+ */
+
 import { random } from '../../core/random.ts'
 import { shrink } from '../shrink.ts'
 import { factsOf } from './cib.ts'
@@ -11,28 +31,28 @@ import type { Violation } from './world.ts'
 
 export interface Campaign {
   readonly spec: Spec
-  /** Without it, each seed draws one. */
+  /** The cluster to simulate. If it is absent, each seed draws a random cluster. */
   readonly setup?: Setup | undefined
-  /** The first; the others follow it. */
+  /** The first seed. Later runs use the following integers. */
   readonly seed: number
   readonly runs: number
-  /** For how many simulated milliseconds faults begin. */
+  /** The period in which faults begin, in simulated milliseconds. */
   readonly duration?: number | undefined
   /** Seeds whose cluster it rejects are skipped, and do not count as runs. */
   readonly accepts?: (setup: Setup) => boolean
-  /** Asked before each seed. */
+  /** Called before each seed. The campaign ends when it returns true. */
   readonly enough?: () => boolean
 }
 
 export interface Tally {
   runs: number
-  /** The seeds that the campaign did not accept. */
+  /** The number of seeds that the campaign did not accept. */
   skipped?: number
   faults: number
   steps: number
-  /** Milliseconds. */
+  /** Simulated time in milliseconds. */
   simulated: number
-  /** Runs with an overlap between sites under faults that `spec/promises.mu` excludes. */
+  /** The number of runs in which a resource was active at two sites, under faults that `spec/promises.mu` excludes. */
   excused: number
 }
 
@@ -43,7 +63,7 @@ export interface Counterexample {
   /** How many faults had begun before the schedule was shrunk. */
   readonly drawn: number
   readonly faults: readonly Fault[]
-  /** Of all daemons in the shrunk run; lines in brackets are ground truth. */
+  /** The log of all daemons in the shrunk run. Lines in brackets are ground truth. */
   readonly log: readonly string[]
 }
 

@@ -5,7 +5,7 @@ import { shippedSpec } from './spec.ts'
 
 const spec = await shippedSpec()
 
-/** Plays these faults on the first drawn setup that fits. The first site gets the ticket. */
+/** Injects these faults into the first drawn setup that fits. The first site gets the ticket. */
 async function play(fits, ...faults) {
   let seed = 1
   while (!fits(drawTrial({ spec }, seed).setup)) seed++

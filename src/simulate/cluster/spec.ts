@@ -34,7 +34,7 @@ export async function simulatedMutants(): Promise<TMutant[]> {
   return all.filter(one => [...memberMachines, ...wholeMachines, ...remoteMachines].includes(one.machine.name))
 }
 
-/** The mutated module is compiled and linked with `gen/`: the scheduler within the controller is too slow in the interpreter. */
+/** Compiles the mutated module and links it with `gen/`, because the controller's scheduler is too slow in the interpreter. */
 export async function mutatedSpec(mutant: TMutant): Promise<Spec> {
   const sources = readSources(shippedFolder())
   const home = sources.filter(one => one.file === mutant.machine.file)

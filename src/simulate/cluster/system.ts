@@ -14,7 +14,7 @@ import type { Unit } from './schedule.ts'
 import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
 
 const epoch = Date.UTC(2026, 0, 1)
-/** Datagrams that the socket of a stopped process holds. */
+/** The socket of a stopped process drops datagrams once this many callbacks are deferred. */
 const socketBuffer = 200
 
 /** The operating system as one simulated process sees it. `peers`: the machine of each node that it sends to. */
@@ -46,14 +46,14 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
   }
 }
 
-/** Now, after SIGCONT, or never. */
+/** Runs `action` now, or after SIGCONT if the process is stopped. If the process has ended, the action is dropped. */
 export function whenRunning(process: Process, action: () => void): void {
   if (!process.alive) return
   if (process.stopped) process.stopped.push(action)
   else action()
 }
 
-/** One request to a control socket. Rejects as a real client does. */
+/** Sends one request to a control socket. The promise rejects with the errors of a real client. */
 export function request(world: World, machine: Machine, unit: Unit, body: object): Promise<Json> {
   return new Promise((resolve, reject) => {
     const to = machine.processes.get(unit)
@@ -76,7 +76,7 @@ function clockOf(world: World, process: Process): Clock {
   const { machine } = process
   const now = (): number => (world.clock.now() - machine.bootedAt) * machine.rate
   const after: Clock['after'] = (ms, fire) => {
-    // It may be cancelled while it waits for SIGCONT.
+    // A timer that is due may still be cancelled while the process waits for SIGCONT.
     let wanted = true
     const cancel = world.clock.at(world.clock.now() + ms / machine.rate, () =>
       whenRunning(process, () => wanted && fire()),

@@ -17,13 +17,13 @@ export interface World {
   readonly net: SimNet
   readonly sites: readonly Site[]
   readonly machines: readonly Machine[]
-  /** They are not among `machines`, and have a site only if they run its resources. */
+  /** Satellites are not in `machines`. A satellite has a site only if it runs that site's resources. */
   readonly satellites: readonly Machine[]
-  /** The faults that last right now. */
+  /** The faults that are currently active. */
   readonly faults: Set<Fault>
   readonly observers: Observer[]
   readonly log: (source: string, text: string) => void
-  /** The first one. */
+  /** The first violation of the run. */
   violation?: Violation
 }
 
@@ -35,12 +35,12 @@ export interface Violation {
 
 export interface Site extends SiteSetup, CibFacts {
   readonly machines: Machine[]
-  /** Its satellites that run resources. */
+  /** The satellites that run this site's resources. */
   readonly remotes: Machine[]
 }
 
 export interface Machine {
-  /** In `World.machines`. */
+  /** The position in `World.machines`. Satellites continue the numbering. */
   readonly index: number
   readonly name: string
   /** The arbitrator has no site, and its `nodeid` is 0. */
@@ -49,18 +49,18 @@ export interface Machine {
   readonly units: readonly Unit[]
   readonly r: Random
   readonly disk: Disk
-  /** How fast its clocks run. */
+  /** The speed of its clocks relative to true time. */
   readonly rate: number
   readonly processes: Map<Unit, Process>
-  /** Resources outlive the daemon, but not the power. */
+  /** The active resources. They survive the exit of the daemon, but not a power loss. */
   readonly resources: Map<string, Instance>
-  /** The definition that an OCF resource was started with, until a probe makes the cluster take it for the current one. */
+  /** The `definitionOf` that each OCF resource was started with. A probe with another definition removes the entry. */
   readonly definitions: Map<string, number>
   readonly agents: Set<RunningAgent>
   readonly switchedOff: Set<Supply>
   /** The earliest time for the machine to boot, and for each daemon to start. */
   readonly notBefore: Record<Unit | 'boot', number>
-  /** Control sockets that have a file. Only an orderly exit removes it. */
+  /** The units whose control socket file exists. The file remains when a daemon is killed. */
   readonly sockets: Set<Unit>
   on: boolean
   bootedAt: number
@@ -76,29 +76,29 @@ export interface Instance {
 
 export interface RunningAgent {
   readonly recurring: boolean
-  /** The resource that it holds up, because a fault makes it slow or hang. */
+  /** The agent's resource, if a fault makes this action fail, run slowly or hang. */
   readonly faultyResource: string | undefined
   readonly isProbe: boolean
   readonly timeout: number
   readonly kill: () => void
 }
 
-/** One start of a daemon. */
+/** One incarnation of a daemon. */
 export interface Process {
   readonly machine: Machine
   readonly unit: Unit
   alive: boolean
-  /** What waits for SIGCONT; absent while it runs. */
+  /** The callbacks that are deferred until SIGCONT. Present only while SIGSTOP has stopped the process. */
   stopped?: (() => void)[] | undefined
-  /** It got SIGTERM. */
+  /** The process has received SIGTERM. */
   terminating?: true
   daemon?: Daemon
-  /** Absent if it was killed. */
+  /** Absent while the process runs, and if it was killed. */
   exit?: Exit
   host?: Host
   control?: ControlHandlers | undefined
   receive?: ((datagram: Datagram) => void) | undefined
-  /** Connections to its control socket, which break when it ends. */
+  /** Callbacks that break the open connections to its control socket when the process ends. */
   readonly hangUps: Set<() => void>
 }
 
@@ -111,11 +111,11 @@ export interface Datagram extends Named {
 export interface Observer {
   readonly power?: (machine: Machine) => void
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
-  /** What an agent does, as a signal of `spec/promises.mu`. */
+  /** Receives the actions of agents, as signals of `spec/promises.mu`. */
   readonly agent?: (machine: Machine, signal: object) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
-  /** What takes this kind of signal from a daemon. */
+  /** Returns the handler for this kind of signal from a daemon, if the observer has one. */
   readonly handlerFor?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
   /** A state folder was lost, damaged or replaced by an older one. */
   readonly stateLost?: (machine: Machine, unit: Unit) => void
@@ -193,7 +193,7 @@ export function createWorld(
   return world
 }
 
-/** Where the member of this machine's site is: the machine with the site's address. */
+/** The machine that runs the booth member of this machine's site, or else the site's first machine. */
 export function memberOf(machine: Machine): Machine {
   const { machines = [machine] } = machine.site ?? {}
   return machines.find(one => one.processes.has('booth')) ?? (machines[0] as Machine)
@@ -208,7 +208,7 @@ export function violate(world: World, property: string, text: string): void {
   world.violation ??= { property, at: Math.round(world.clock.now()), text }
 }
 
-/** Neither dead nor stopped by a signal. */
+/** Whether the daemon has started, and has neither ended nor been stopped by SIGSTOP. */
 export function isRunning(machine: Machine, unit: Unit): boolean {
   const process = machine.processes.get(unit)
   return process?.daemon !== undefined && !process.stopped
