@@ -43,13 +43,8 @@ function run(
       end({ kind: 'cancelled', stuck: false })
     }
     const timeout = control.until - clock.now()
-    const agent: RunningAgent = {
-      recurring,
-      faultyResource,
-      isProbe,
-      timeout,
-      kill: () => end({ kind: 'killed', by: 'SIGKILL' }),
-    }
+    const kill = (): void => end({ kind: 'killed', by: 'SIGKILL' })
+    const agent: RunningAgent = { recurring, faultyResource, isProbe, timeout, kill }
     const cancelTimeout = clock.after(timeout, () => end({ kind: 'timed out', stuck: false }))
 
     function end(outcome: Outcome): void {

@@ -2,13 +2,13 @@ import type { WriteTicket } from '../../../gen/ticket.ts'
 import { inMaintenance, isQuorate } from './daemon-state.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
-import { faultOn, isRunning, type Machine, memberOf, type Site, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from './world.ts'
 
 /**
  * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
  * not always satisfy that assumption, so this records whether they did.
  */
-export interface Assumptions {
+interface Assumptions {
   /** To be called at each tick and at each fault. */
   readonly sample: () => void
   /** Whether the member could not renew its lease, and the site could not stop or fence this machine in the last `acquire-after`. */
@@ -109,17 +109,14 @@ function canBeCleared(world: World, machine: Machine): boolean {
   // Under these faults the membership may never settle.
   const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
   if (unsettled || machines.some(inMaintenance)) return false
-  const fenceable =
-    !faults.some(isFencingFault) &&
-    reachDevices(
-      site,
-      machines.filter(one => isRunning(one, 'node') && isQuorate(one)),
-    )
+  const quorate = (): Machine[] => machines.filter(one => isRunning(one, 'node') && isQuorate(one))
+  const fenceable = !faults.some(isFencingFault) && reachDevices(site, quorate())
   if (!isRunning(machine, 'node')) return fenceable
+  const delaysDependent = (agent: RunningAgent) => booth?.dependents.has(agent.faultyResource ?? '')
   const stopsInTime =
-    !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.faultyResource ?? ''))) &&
+    !machines.some(one => [...one.agents].some(delaysDependent)) &&
     !faults.some(one => one.kind === 'agent-fails' && (one.subject === undefined || booth?.dependents.has(one.subject)))
   // A node is fenced for a lost ticket only once a probe has found the resource there.
-  const probeIsLate = [...machine.agents].some(agent => agent.isProbe && booth?.dependents.has(agent.faultyResource ?? ''))
+  const probeIsLate = [...machine.agents].some(agent => agent.isProbe && delaysDependent(agent))
   return booth?.lossPolicy === 'fence' ? fenceable && !probeIsLate : stopsInTime
 }

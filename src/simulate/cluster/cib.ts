@@ -18,7 +18,7 @@ export interface CibFacts {
   readonly longestInterval: number
 }
 
-export interface Primitive {
+interface Primitive {
   readonly agent: string
   /** The id of the outermost group or clone that contains the primitive, or else its own id. */
   readonly top: string
@@ -42,7 +42,8 @@ export function factsOf(site: SiteSetup): CibFacts {
       one => one.interval > 0 && one.values.get('enabled')?.truth !== false,
     )
     primitives.set(entry.name, {
-      ...{ agent: entry.type, top: top.name },
+      agent: entry.type,
+      top: top.name,
       cloneMax: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
       promotedMax: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
       monitored:

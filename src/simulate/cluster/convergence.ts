@@ -9,7 +9,7 @@ import type { Oracle } from './oracle.ts'
 import { faultOn, isRunning, type Machine, memberOf, type Process, type World } from './world.ts'
 
 /** Feeds the monitor of `spec/ticket/convergence.mu`. */
-export interface Convergence {
+interface Convergence {
   /** Whether the members have converged, or the assumptions do not hold. With `overdue`, it is a violation if not. */
   readonly hasConverged: (overdue: boolean) => boolean
   /** To be called at each tick. */

@@ -73,13 +73,8 @@ export function supervisor(world: World, spec: Spec): () => void {
         if (machine.switchedOff.size === bothSupplies.length) machine.switchedOff.clear()
         setPower(world, machine, true)
       }
-      if (
-        machine.on &&
-        !machine.processes.has(unit) &&
-        now >= machine.notBefore[unit] &&
-        !keptDown(world, machine, unit)
-      )
-        void runDaemon(world, { machine, unit, alive: true, hangUps: new Set() }, start)
+      const due = machine.on && !machine.processes.has(unit) && now >= machine.notBefore[unit]
+      if (due && !keptDown(world, machine, unit)) void runDaemon(world, machine, unit, start)
     }
   }
 }
@@ -91,7 +86,7 @@ function runFloating(world: World, spec: Spec): void {
     role: (machine, resource, promoted, active) => {
       if (resource !== memberResource || promoted) return
       if (!active) endProcess(world, machine.processes.get('booth'))
-      else void runDaemon(world, { machine, unit: 'booth', alive: true, hangUps: new Set() }, starts.get(machine) as Start)
+      else void runDaemon(world, machine, 'booth', starts.get(machine) as Start)
     },
   })
 }
@@ -102,8 +97,8 @@ export function keptDown({ faults }: World, { name }: Machine, unit: Unit): bool
   )
 }
 
-async function runDaemon(world: World, process: Process, start: Start): Promise<void> {
-  const { machine, unit } = process
+async function runDaemon(world: World, machine: Machine, unit: Unit, start: Start): Promise<void> {
+  const process: Process = { machine, unit, alive: true, hangUps: new Set() }
   machine.processes.set(unit, process)
   for (const one of world.observers) one.started?.(process)
   let error: Error | undefined
@@ -131,7 +126,9 @@ function optionsOf(
 ): DaemonOptions & { readonly system: System } {
   const { machine, unit } = process
   return {
-    ...{ folder: folders[unit], seed: machine.r.next(), system: systemOf(world, process, peers) },
+    folder: folders[unit],
+    seed: machine.r.next(),
+    system: systemOf(world, process, peers),
     log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
     observer: host => {
       process.host = host
@@ -197,27 +194,27 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const peers = new Map(conf.members.map(({ id }, i) => [id as NodeId, machines[i] as Machine]))
   const addresses = new Map(conf.members.map(({ id, ip }) => [id as NodeId, ip as string]))
   const self = conf.members[machines.indexOf(listed)]?.id as NodeId
-  const nodes = new Map(
-    conf.tickets.map(one => [
-      one.name,
-      nodeOrThrow(
-        ticketNode(spec, conf, one, self, {
-          keeps: 'Registry',
-          reports: Boolean(machine.site),
-          watches: Boolean(machine.site),
-          floating,
-        }),
-      ),
-    ]),
-  )
+  const isSite = Boolean(machine.site)
+  const settings = { keeps: 'Registry', reports: isSite, watches: isSite, floating } as const
+  const nodes = new Map(conf.tickets.map(one => [one.name, nodeOrThrow(ticketNode(spec, conf, one, self, settings))]))
   const { fractions, maxtimeskew } = conf
   const sites = new Map([...addresses].filter(([id]) => peers.get(id)?.site))
   return process => {
     const options = optionsOf(world, process, peers)
     return startMember({
-      ...{ ...options, self, addresses, nodes, fractions, maxtimeskew, members: new Set(peers.keys()) },
-      ...{ port: 9929, patience: 3000, registry: true, isSite: Boolean(machine.site) },
-      ...{ floating, handler: handlerOf(world, listed, options.system.clock) },
+      ...options,
+      self,
+      addresses,
+      nodes,
+      fractions,
+      maxtimeskew,
+      members: new Set(peers.keys()),
+      port: 9929,
+      patience: 3000,
+      registry: true,
+      isSite,
+      floating,
+      handler: handlerOf(world, listed, options.system.clock),
       ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
       ...(replicated &&
         machine.site && { services: [simulatedReplication(spec('ConfigReplica'), machine, self, sites)] }),

@@ -12,7 +12,7 @@ export interface Disk extends Files {
   readonly tear: (folder: string) => void
 }
 
-export interface DiskFaults {
+interface DiskFaults {
   readonly full: () => boolean
   readonly fsyncFails: () => boolean
 }

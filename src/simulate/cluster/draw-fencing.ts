@@ -3,7 +3,7 @@ import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { pairs } from './cib.ts'
 import { bothSupplies, type PowerSwitch, type SiteSetup } from './setup.ts'
 
-export interface DrawnFencing {
+interface DrawnFencing {
   readonly devices: readonly Tag[]
   readonly levels: readonly Tag[]
   readonly constraints: readonly Tag[]

@@ -99,7 +99,12 @@ function drawSatellites(r: Random, { satellites, sites }: Setup, duration: numbe
 function drawRegistry(r: Random, { booth, sites }: Setup, duration: number): Fault[] {
   const members = sites.map(site => namesIn(site).slice(0, 1))
   const bid = (at: number, on: readonly string[], amount: number): Fault => ({
-    ...{ at, kind: 'bid', on, subject: 'shop', amount, ms: 0 },
+    at,
+    kind: 'bid',
+    on,
+    subject: 'shop',
+    amount,
+    ms: 0,
     ...(r.chance(0.5) && { action: 'failback' }),
   })
   const faults = booth?.bids ? members.map((on, i) => bid(r.between(4000, 12_000), on, r.between(1, 3 - i))) : []
@@ -163,14 +168,10 @@ function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, vic
   switch (kind) {
     case 'kill':
     case 'sigterm':
-    case 'power-off':
-      return (!hitsBooth && r.chance(0.25) ? names : [machine]).map(name => ({
-        at,
-        kind,
-        on: [name],
-        ...unit,
-        ...lasting(),
-      }))
+    case 'power-off': {
+      const targets = !hitsBooth && r.chance(0.25) ? names : [machine]
+      return targets.map(name => ({ at, kind, on: [name], ...unit, ...lasting() }))
+    }
     case 'state-stale':
       // The assumptions allow a booth member to lose its state, but not to revert to an older one.
       return [{ ...inSite, unit: 'node', amount: r.between(1, 40) }]

@@ -47,13 +47,9 @@ export function drawSetup(r: Random): Setup {
   const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
   const sites = sizes.map((size, i) => {
     const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
-    return drawSite(
-      r,
-      names,
-      drawConf(r, names, i + 1, geo),
-      { geo, dependents, lossPolicy, floating, unowned, ...(replicated && { shared: r.fork(7) }) },
-      remotes,
-    )
+    const conf = drawConf(r, names, i + 1, geo)
+    const ticketing = { geo, dependents, lossPolicy, floating, unowned, ...(replicated && { shared: r.fork(7) }) }
+    return drawSite(r, names, conf, ticketing, remotes)
   })
   const conf = geo ? readBoothConf(boothConf(floating, handler, manual), 'booth.conf').conf : undefined
   const features = Object.entries({ floating, tls, bids, handler, unowned, manual, replicated, satellites }).flatMap(
@@ -160,12 +156,8 @@ function drawSite(
   ]
   const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
   const nodes = `${names.join(' ')}${conf.quorum.twoNode ? ' (two_node)' : ''}`
-  return {
-    switches: fencing.switches,
-    conf,
-    cib,
-    summary: `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`,
-  }
+  const summary = `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`
+  return { switches: fencing.switches, conf, cib, summary }
 }
 
 function registryResources({ floating, unowned }: TicketSetup): Tag[] {
@@ -177,6 +169,7 @@ function registryResources({ floating, unowned }: TicketSetup): Tag[] {
 }
 
 function drawResources(r: Random, size: number, { geo, dependents }: TicketSetup, transientScores: boolean): Tag[] {
+  const stopTimeouts = geo ? [10, 20, 60, 60] : [10, 20, 20, 200]
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
@@ -186,19 +179,16 @@ function drawResources(r: Random, size: number, { geo, dependents }: TicketSetup
         : []),
       tag('operations', {}, [
         ...monitors,
-        tag('op', {
-          id: `${id}-stop`,
-          name: 'stop',
-          interval: 0,
-          timeout: r.pick(geo ? [10, 20, 60, 60] : [10, 20, 20, 200]),
-        }),
+        tag('op', { id: `${id}-stop`, name: 'stop', interval: 0, timeout: r.pick(stopTimeouts) }),
       ]),
     ])
   }
   const clone = (id: string, promotable: boolean): Tag =>
     tag('clone', { id: `${id}-clone` }, [
       pairs('meta_attributes', id, {
-        ...{ promotable: String(promotable), notify: String(r.chance(0.5)), interleave: String(r.chance(0.5)) },
+        promotable: String(promotable),
+        notify: String(r.chance(0.5)),
+        interleave: String(r.chance(0.5)),
         'clone-max': r.chance(0.7) ? size : r.between(1, size),
       }),
       primitive(id, promotable ? ['Promoted', 'Unpromoted'] : undefined),

@@ -34,7 +34,7 @@ const rebootWithoutNodes: Sequence = (r, at, { primary }) => {
   ]
 }
 
-const shutDownCluster: Sequence = (r, at, { primary }) => [{ at, kind: 'sigterm', unit: 'node', on: primary, ...lasting(r) }]
+const shutdown: Sequence = (r, at, { primary }) => [{ at, kind: 'sigterm', unit: 'node', on: primary, ...lasting(r) }]
 
 /** A member is down or partitioned during a revoke, a grant or both. The new owner may then lose power. */
 const missedCommands: Sequence = (r, at, { primary, backup }) => {
@@ -53,12 +53,8 @@ const missedCommands: Sequence = (r, at, { primary, backup }) => {
 /** The ticket's resource is edited or restarted, and its site may lose power meanwhile. */
 const changeReplicated: Sequence = (r, at, { primary }) => {
   const on = [r.pick(primary)]
-  const dies = (name: string): Fault => ({
-    at: at + r.between(3000, 8000),
-    kind: 'power-off',
-    on: [name],
-    ...lasting(r),
-  })
+  const delay = (): number => r.between(3000, 8000)
+  const dies = (name: string): Fault => ({ at: at + delay(), kind: 'power-off', on: [name], ...lasting(r) })
   return [
     { at: at - 1, kind: 'agent-slow', action: 'stop', subject: 'shop', on: primary, ms: 10_000 },
     { at, kind: r.pick(['restart', 'restart', 'edit']), on, subject: 'shop', ms: 0 },
@@ -75,7 +71,7 @@ export function drawSiteFaults(r: Random, { booth, sites }: Setup, duration: num
       r.between(10_000, Math.max(10_000, duration - 10_000)),
       r.chance(0.8) ? { primary: first, backup: second } : { primary: second, backup: first },
     )
-  const outages = r.chance(0.5) ? draw(r.pick([upgrade, rebootWithoutNodes, shutDownCluster, missedCommands])) : []
+  const outages = r.chance(0.5) ? draw(r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])) : []
   return [...outages, ...(booth.replicated ? draw(changeReplicated) : [])]
 }
 

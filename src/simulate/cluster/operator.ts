@@ -109,9 +109,10 @@ export function createOperator(world: World): Operator {
   /** Confirms fencing only for a machine that is off, and keeps that machine off until the answer arrives. */
   async function confirmFenced(machine: Machine): Promise<void> {
     if (machine.on) return
-    const held: Fault = { at: clock.now(), kind: 'power-off', on: [machine.name] }
+    const node = machine.name
+    const held: Fault = { at: clock.now(), kind: 'power-off', on: [node] }
     world.faults.add(held)
-    await submit(machine, 'node', `confirm-fenced ${machine.name}`, { do: 'resources-confirm-fenced', node: machine.name })
+    await submit(machine, 'node', `confirm-fenced ${node}`, { do: 'resources-confirm-fenced', node })
     world.faults.delete(held)
   }
 
@@ -134,13 +135,10 @@ export function createOperator(world: World): Operator {
         const values = { note: String(Math.floor(clock.now())) }
         return void submit(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
       }
-      case 'bid':
-        return void submit(machine, 'booth', kind, {
-          do: 'ticket-bid',
-          ticket: subject,
-          value: amount,
-          failback: action === 'failback',
-        })
+      case 'bid': {
+        const body = { do: 'ticket-bid', ticket: subject, value: amount, failback: action === 'failback' }
+        return void submit(machine, 'booth', kind, body)
+      }
       case 'release':
         return void submit(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
       case 'standby':

@@ -94,7 +94,8 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),
     handlerFor: ({ machine }, kind) => {
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
-      return siteSignals.has(kind) && !world.satellites.includes(machine) ? signal => sendToSite(machine, signal) : undefined
+      const monitored = siteSignals.has(kind) && !world.satellites.includes(machine)
+      return monitored ? signal => sendToSite(machine, signal) : undefined
     },
     stateLost: (machine, unit) => {
       unitsWithLostState.add(unit)
@@ -116,10 +117,8 @@ function checkOpposites(world: World, machine: Machine, resource: string, promot
   const { site } = machine
   if (resource !== replica && !isShared(world, resource, promoted)) return
   for (const [owned, role] of world.setup.booth?.dependents ?? []) {
-    const [one, other] = [
-      holdersOf(site as Site, owned, role === 'Promoted')[0],
-      holdersOf(site as Site, replica, false)[0],
-    ]
+    const [one] = holdersOf(site as Site, owned, role === 'Promoted')
+    const [other] = holdersOf(site as Site, replica, false)
     // A resource that the operator has deleted has no constraint any more.
     const configured = (name: string): boolean =>
       clusterAt(machine)?.cib.resources.items.some(entry => entry.name === name) === true

@@ -1,5 +1,4 @@
-import type { Role } from '../../../gen/promises.ts'
-import { recovered } from '../../../gen/promises.ts'
+import { type Role, recovered } from '../../../gen/promises.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { definitionOf, serialOf } from './cib.ts'

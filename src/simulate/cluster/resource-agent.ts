@@ -57,11 +57,8 @@ export function resourceAgent(
     if (instance !== undefined && !recurring) trackDefinition(world, machine, instance, task, definition)
     if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
-    if (
-      task === 'migrate_to' &&
-      !migrate(world, machine, resource, { to: env.OCF_RESKEY_CRM_meta_migrate_target, began, code })
-    )
-      return { code: codes.generic }
+    const to = env.OCF_RESKEY_CRM_meta_migrate_target
+    if (task === 'migrate_to' && !migrate(world, machine, resource, { to, began, code })) return { code: codes.generic }
     if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
     // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
     if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
@@ -133,12 +130,9 @@ function trackDefinition(world: World, machine: Machine, resource: string, actio
   const started = definitions.get(resource) ?? definition
   if (action === 'start') definitions.set(resource, definition)
   if (action === 'monitor' && started !== definition) definitions.delete(resource)
-  if (action === 'stop' && resources.has(resource) && started !== definition)
-    violate(
-      world,
-      'stoppedAsStarted',
-      `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`,
-    )
+  if (action !== 'stop' || !resources.has(resource) || started === definition) return
+  const text = `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`
+  violate(world, 'stoppedAsStarted', text)
 }
 
 /** A resource is active from the beginning of its start to the end of a successful stop, and likewise promoted from promote to demote. */

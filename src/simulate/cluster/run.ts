@@ -101,13 +101,8 @@ export async function runSchedule(
     await recover()
   })
   const simulated = clock.now()
-  return {
-    faults: faults.filter(one => one.at <= simulated),
-    violation: world.violation,
-    steps,
-    simulated,
-    excused: oracle.excused(),
-  }
+  const reached = faults.filter(one => one.at <= simulated)
+  return { faults: reached, violation: world.violation, steps, simulated, excused: oracle.excused() }
 }
 
 /** Runs events up to `until`. All promise continuations run after each event, as in Node's event loop, so the order is deterministic. */

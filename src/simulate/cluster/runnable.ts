@@ -32,13 +32,10 @@ export function runnableIn(site: Site, tickets: readonly string[] | undefined): 
   return [...new Set(instances.map(one => (one.unique ? nameOf(one) : one.name)))].flatMap(resource => {
     const planned = (task: string): number => jobs.filter(one => nameOf(one) === resource && one.task === task).length
     const active = up.flatMap(one => one.resources.get(resource) ?? [])
+    const promoted = active.filter(one => one.promoted)
     return [
       { resource, promoted: false, count: active.length + planned('start') - planned('stop') },
-      {
-        resource,
-        promoted: true,
-        count: active.filter(one => one.promoted).length + planned('promote') - planned('demote'),
-      },
+      { resource, promoted: true, count: promoted.length + planned('promote') - planned('demote') },
     ]
   })
 }
@@ -58,8 +55,16 @@ function actualHistory(machine: Machine, { failures, peer }: NodeEntry, cib: Cib
     const found = machine.resources.get(instance)
     const task = found ? (found.promoted ? 'promote' : 'start') : 'stop'
     const job: Job = rec({
-      ...{ name, number: number === undefined ? null : Number(number), class: entry.class, provider: entry.provider },
-      ...{ type: entry.type, task, interval: 0, timeout: 0, expected: 0, notifies: null },
+      name,
+      number: number === undefined ? null : Number(number),
+      class: entry.class,
+      provider: entry.provider,
+      type: entry.type,
+      task,
+      interval: 0,
+      timeout: 0,
+      expected: 0,
+      notifies: null,
     })
     own = ended(own, job, rec({ status: 0, code: 0, at: cib.now, reason: '' }), true)
   }

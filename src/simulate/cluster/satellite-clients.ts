@@ -11,7 +11,7 @@ import { isRunning, type Machine, type Process, violate, type World } from './wo
 export const satelliteMonitors = ['Bonds']
 
 /** One CPG client on each satellite and parent. Each multicasts consecutive numbers and checks the numbers that it receives. */
-export interface SatelliteClients {
+interface SatelliteClients {
   /** Describes a client that has not recovered, if there is one. It applies once all faults have ended. */
   readonly problem: () => string | undefined
   /** Describes a running satellite that has no quorate parent although one exists. A drained parent counts too. */
@@ -102,8 +102,13 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
       const group = process.unit === 'node' ? groupOf.get(process.machine) : undefined
       if (group === undefined) return
       const state: Client = {
-        ...{ pid: ++starts, group, sent: 0, quorate: false },
-        ...{ members: new Set(), received: new Map(), gapAllowed: new Set() },
+        pid: ++starts,
+        group,
+        sent: 0,
+        quorate: false,
+        members: new Set(),
+        received: new Map(),
+        gapAllowed: new Set(),
       }
       clients.set(process, state)
       sendNext(process, state)
@@ -122,7 +127,8 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
       if (satellites.includes(machine) && !state.quorate) return `${machine.name} is not quorate`
       if (state.members.size !== sizes.get(state.group) || [...state.members].some(pid => !alive.has(pid)))
         return `${machine.name} sees ${state.members.size} members in its group of ${sizes.get(state.group)}`
-      if (state.sent - (state.received.get(state.pid) ?? 0) > maxInFlight) return `the messages of ${machine.name} do not come back`
+      if (state.sent - (state.received.get(state.pid) ?? 0) > maxInFlight)
+        return `the messages of ${machine.name} do not come back`
     }
     return undefined
   }

@@ -48,14 +48,14 @@ export function startSimulatedSatellite(
   const stack = site
     ? { name: 'CorosyncRemote', machines: remoteMachines.map(spec) }
     : { name: 'CorosyncSatellite', machines: satelliteMachines.map(spec) }
-  const configured = configureNode(stack, process.machine.nodeid, { Cpg: { enabled: true } })
-  if ('refused' in configured) throw new Error(configured.refused.join('; '))
+  const result = configureNode(stack, process.machine.nodeid, { Cpg: { enabled: true } })
+  if ('refused' in result) throw new Error(result.refused.join('; '))
   const parent = (id: NodeId) => world.sites[0]?.machines.find(one => one.nodeid === id) as Machine
   return startDaemon(
     options,
     () => 'not simulated',
     async daemon => {
-      const host = daemon.host(configured.node, { send: (to, message) => connections.send(process, parent(to), message) })
+      const host = daemon.host(result.node, { send: (to, message) => connections.send(process, parent(to), message) })
       let left = (): void => undefined
       const shutdown = () =>
         new Promise<void>(resolve => {

@@ -30,11 +30,8 @@ const failsOver = /a1: \[shop is active\].*b\d: \[shop is active\]/s
 
 test('a site that missed a revoke takes over after the next grant', async () => {
   const missed = [signal(10_000, 'kill', 'booth', 'b1', 5000), command(11_000, 'revoke', 'a1')]
-  const log = await play(sites(), ...missed, command(60_000, 'grant', 'a1'), {
-    at: 70_000,
-    kind: 'power-off',
-    on: ['a1'],
-  })
+  const dies = { at: 70_000, kind: 'power-off', on: ['a1'] }
+  const log = await play(sites(), ...missed, command(60_000, 'grant', 'a1'), dies)
   expect(log).toMatch(failsOver)
 })
 

@@ -1,15 +1,16 @@
-import type { NodeId } from '../../core/machine.ts'
+import type { Named, NodeId } from '../../core/machine.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { awaitWithTimeout, type Clock } from '../../runtime/host/clock.ts'
 import type { Files } from '../../runtime/host/files.ts'
 import { type Request, readRequest } from '../../runtime/protocol/request.ts'
+import type { Codec } from '../../runtime/ring/codec.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
 import { createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
+import { type Channel, channels, type OpenLinks } from '../../runtime/ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
 import type { Json } from '../../trace/values.ts'
 import { failure } from './disk.ts'
-import { linksOver } from './links.ts'
 import type { Unit } from './schedule.ts'
 import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
 
@@ -142,4 +143,35 @@ function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machin
   const udpu = udpuOver(endpoint({ datagrams }, options.addresses), createOutlet(), options)
   datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from)))
   return udpu
+}
+
+type Frame = Named & { readonly bytes: Uint8Array }
+const frameOf = (bytes: Uint8Array): Frame => ({ kind: 'Frame', bytes }) as Frame
+
+const frameCodec: Codec = {
+  encode: message => ({ bytes: (message as Frame).bytes }),
+  decode: bytes => ({ message: frameOf(bytes), from: undefined }),
+}
+
+/** Replaces TLS with datagrams of any size and with an authentic source. They can fail in more ways than connections can. */
+function linksOver(openUdp: System['openUdp']): OpenLinks {
+  return async ({ self, port, addresses, receive }) => {
+    const udp = await openUdp({
+      self,
+      port,
+      addresses,
+      codec: frameCodec,
+      blockUnlisted: true,
+      deliver: (from, message) => {
+        const { bytes } = message as Frame
+        receive(from, channels[bytes[0] as number] as Channel, bytes.subarray(1))
+      },
+    })
+    return {
+      send: (to, channel, bytes) => udp.send(to, frameOf(Buffer.concat([Buffer.of(channels.indexOf(channel)), bytes]))),
+      connected: () => true,
+      reload: () => undefined,
+      close: udp.close,
+    }
+  }
 }

@@ -108,7 +108,7 @@ export interface Datagram extends Named {
   readonly bytes: Uint8Array
 }
 
-export interface Observer {
+interface Observer {
   readonly power?: (machine: Machine) => void
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
   /** Receives the actions of agents, as signals of `spec/promises.mu`. */
@@ -144,7 +144,14 @@ export function createWorld(
   )
   const sites = setup.sites.map((site, i): Site => ({ ...site, ...(facts[i] as CibFacts), machines: [], remotes: [] }))
   const world: World = {
-    ...{ setup, clock, net, sites, machines, satellites, faults: new Set(), observers: [] },
+    setup,
+    clock,
+    net,
+    sites,
+    machines,
+    satellites,
+    faults: new Set(),
+    observers: [],
     log: (source, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${source}: ${text}`),
   }
   const drift = r.pick([0, 0.01])
@@ -153,43 +160,36 @@ export function createWorld(
     const index = machines.length + satellites.length
     const has = (kind: Kind) => (): boolean => faultOn(world, machine, kind) !== undefined
     const machine: Machine = {
-      ...{ index, name, site, nodeid, units, r: r.fork(100 + index), rate: 1 + drift * r.between(-1, 1) },
+      index,
+      name,
+      site,
+      nodeid,
+      units,
+      r: r.fork(100 + index),
+      rate: 1 + drift * r.between(-1, 1),
       disk: createDisk(r.fork(1000 + index), clock.now, { full: has('disk-full'), fsyncFails: has('fsync-fails') }),
-      ...{
-        processes: new Map(),
-        resources: new Map(),
-        definitions: new Map(),
-        agents: new Set(),
-        switchedOff: new Set(),
-      },
-      ...{
-        notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
-        sockets: new Set(),
-        on: false,
-        bootedAt: 0,
-        busyAt: 0,
-      },
+      processes: new Map(),
+      resources: new Map(),
+      definitions: new Map(),
+      agents: new Set(),
+      switchedOff: new Set(),
+      notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
+      sockets: new Set(),
+      on: false,
+      bootedAt: 0,
+      busyAt: 0,
     }
     to.push(machine)
     site?.[to === machines ? 'machines' : 'remotes'].push(machine)
   }
+  const fixedMembers = setup.booth?.floating === false
+  const { count = 0, remotes = 0 } = setup.satellites ?? {}
   for (const site of sites)
     for (const [i, name] of namesIn(site).entries())
-      add(
-        name,
-        site,
-        site.conf.nodes[i]?.id ?? 0,
-        setup.booth?.floating === false && i === 0 ? ['node', 'booth'] : ['node'],
-      )
+      add(name, site, site.conf.nodes[i]?.id ?? 0, fixedMembers && i === 0 ? ['node', 'booth'] : ['node'])
   if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
-  for (let i = 0; i < (setup.satellites?.count ?? 0); i++)
-    add(
-      satelliteName(i),
-      i < (setup.satellites?.remotes ?? 0) ? sites[0] : undefined,
-      firstSatellite + i,
-      ['node'],
-      satellites,
-    )
+  for (let i = 0; i < count; i++)
+    add(satelliteName(i), i < remotes ? sites[0] : undefined, firstSatellite + i, ['node'], satellites)
   return world
 }
 
