@@ -6,10 +6,10 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../../policy/input.ts'
 import type { SiteSetup } from './setup.ts'
 
-/** What the simulation needs to know of a CIB. */
+/** The facts that the simulation extracts from a CIB. */
 export interface CibFacts {
   readonly root: Element
-  /** Without fence devices. */
+  /** All primitives except fence devices. */
   readonly primitives: ReadonlyMap<string, Primitive>
   readonly tickets: readonly string[]
   /** Nodes have to unfence themselves before they start anything. */
@@ -18,14 +18,13 @@ export interface CibFacts {
   readonly longestInterval: number
 }
 
-export interface Primitive {
+interface Primitive {
   readonly agent: string
-  /** The outermost group or clone around it, or itself. */
+  /** The id of the outermost group or clone that contains the primitive, or else its own id. */
   readonly top: string
-  /** `clone-max` and `promoted-max`. */
-  readonly mostActive: number
-  readonly mostPromoted: number
-  /** A recurring monitor watches it in each of its roles. */
+  readonly cloneMax: number
+  readonly promotedMax: number
+  /** Whether the primitive has a recurring monitor for each of its roles. */
   readonly monitored: boolean
 }
 
@@ -43,9 +42,10 @@ export function factsOf(site: SiteSetup): CibFacts {
       one => one.interval > 0 && one.values.get('enabled')?.truth !== false,
     )
     primitives.set(entry.name, {
-      ...{ agent: entry.type, top: top.name },
-      mostActive: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
-      mostPromoted: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
+      agent: entry.type,
+      top: top.name,
+      cloneMax: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
+      promotedMax: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
       monitored:
         monitors.some(one => one.role !== promoted) &&
         (!meta.get('promotable')?.truth || monitors.some(one => one.role === promoted)),
@@ -57,12 +57,12 @@ export function factsOf(site: SiteSetup): CibFacts {
   return { root, unfences, primitives, tickets: [...tickets], longestInterval }
 }
 
-/** In a CIB in which the operator has a node or a resource in maintenance. */
+/** This string occurs in a CIB in which the operator has put a node or a resource into maintenance. */
 export const maintenanceMark = 'simulated-maintenance'
 
 export const edits = ['disable', 'move', 'reconfigure', 'change-agent', 'delete'] as const
 
-/** How an operator's CIB differs from the first one. */
+/** One version of the CIB, described by its differences from the initial CIB. */
 export interface Version {
   readonly serial: number
   /** `maintenance-mode`, the attribute `maintenance` of a node, or `is-managed=false` of a resource. */
@@ -80,7 +80,7 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
   const mentions = ({ attributes, children }: Tag): boolean =>
     Object.values(attributes).some(value => deleted.has(value)) || children.some(mentions)
 
-  function added({ name, attributes }: Tag): Tag[] {
+  function additionsTo({ name, attributes }: Tag): Tag[] {
     if (name === 'crm_config')
       return [pairs('cluster_property_set', id, { 'maintenance-mode': String(scope === 'cluster') })]
     if (name === 'node' && scope === 'node' && attributes.uname === maintained)
@@ -91,13 +91,13 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     if (edit?.how === 'disable') return [pairs('meta_attributes', id, { 'target-role': 'Stopped' })]
     return edit?.how === 'reconfigure' ? [pairs('instance_attributes', id, { simulated: id })] : []
   }
-  function stays(child: Tag, parent: string): boolean {
+  function isKept(child: Tag, parent: string): boolean {
     if (parent === 'cluster_property_set') return child.attributes.name !== 'maintenance-mode'
     if (parent === 'resources') return !deleted.has(child.attributes.id)
     return parent === 'constraints' ? !mentions(child) : child.name !== 'status'
   }
   function rewritten(one: Tag): Tag {
-    const children = one.children.filter(child => stays(child, one.name))
+    const children = one.children.filter(child => isKept(child, one.name))
     if (one.name === 'configuration' && !children.some(child => child.name === 'crm_config'))
       children.push(tag('crm_config'))
     if (scope === 'resource' && one.attributes.id === primitives.get(maintained)?.top)
@@ -105,19 +105,19 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     const retyped =
       edit?.how === 'change-agent' && one.attributes.id === edit.resource && one.attributes.class === 'ocf'
     return tag(one.name, { ...one.attributes, ...(retyped && { type: id }) }, [
-      ...added(one),
+      ...additionsTo(one),
       ...children.map(rewritten),
     ])
   }
   return printXml(rewritten(root))
 }
 
-/** Of the version that a CIB, a parameter or an agent's name is from; 0 for the first. */
+/** Extracts the version's serial number from a CIB, a parameter or an agent's name. The initial version is 0. */
 export function serialOf(cib: string): number {
   return Number(/simulated-change-(\d+)/.exec(cib)?.[1] ?? 0)
 }
 
-/** Which version gave a resource the agent and parameters that it has in this one. */
+/** The serial number of the version that defined the agent and parameters which the resource has in this version. */
 export function definitionOf({ serial, edit }: Version, resource: string): number {
   return edit?.resource === resource && (edit.how === 'reconfigure' || edit.how === 'change-agent') ? serial : 0
 }

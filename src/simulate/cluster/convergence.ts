@@ -3,13 +3,13 @@ import { rec, setOf } from '../../core/value.ts'
 import { absenceTexts } from '../../runtime/tickets/cib-calls.ts'
 import type { MemberStatus } from '../../runtime/tickets/member.ts'
 import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
-import { isQuorate } from './beliefs.ts'
+import { isQuorate } from './daemon-state.ts'
 import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
-import { faultOn, type Machine, memberOf, type Process, runs, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, memberOf, type Process, type World } from './world.ts'
 
-/** Feeds the monitor of `spec/ticket/properties/convergence.mu`. */
-export interface Convergence {
+/** Feeds the monitor of `spec/ticket/convergence.mu`. */
+interface Convergence {
   /** Whether the members have converged, or the assumptions do not hold. With `overdue`, it is a violation if not. */
   readonly hasConverged: (overdue: boolean) => boolean
   /** To be called at each tick. */
@@ -24,10 +24,10 @@ interface Member {
 export function watchConvergence(world: World, oracle: Oracle, operator: Operator): Convergence {
   const { booth } = world.setup
   if (!booth) return { hasConverged: () => true, sample: () => undefined }
-  /** Members that have seen their cluster with quorum, or were told by the operator to own the ticket. */
+  /** Members that have seen their cluster with quorum, or have answered an operator's command. */
   const responsible = new WeakSet<Process>()
   const hosts = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
-  const hasCluster = (machine: Machine): boolean => runs(machine, 'node') && isQuorate(machine)
+  const hasCluster = (machine: Machine): boolean => isRunning(machine, 'node') && isQuorate(machine)
 
   world.observers.push({
     handlerFor: (process, kind) => (kind === 'Answered' ? () => void responsible.add(process) : undefined),
@@ -35,12 +35,12 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
 
   function members(): Member[] {
     return hosts.map(memberOf).flatMap(machine => {
-      const status = runs(machine, 'booth') && (machine.processes.get('booth')?.daemon?.status() as MemberStatus)
+      const status = isRunning(machine, 'booth') && (machine.processes.get('booth')?.daemon?.status() as MemberStatus)
       return status ? [{ machine, status: status.tickets[0] as TicketStatus }] : []
     })
   }
 
-  /** The last assumption: an owner that cannot see its resources stop keeps the ticket. */
+  /** The last assumption in the spec: an owner that cannot confirm that its resources have stopped keeps the ticket. */
   function mustKeep({ machine, status }: Member): boolean {
     if (status.state !== 'Leader') return false
     if (status.releasing && machine.site?.machines.some(one => faultOn(world, one, 'fencing-fails'))) return true
@@ -62,9 +62,9 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
       up.filter(({ machine, status }) => machine.site && hasCluster(machine) && status.bid?.value !== 0),
     )
     const serving = idsOf(up.filter(({ status }) => status.committed))
-    const inUse = operator.granted() && !oracle.forgot('booth') && !booth?.manual && !up.some(mustKeep)
+    const inUse = operator.granted() && !oracle.stateLost('booth') && !booth?.manual && !up.some(mustKeep)
     if (!overdue) return agreeOnOwner(owners) && isServed(inUse, able, serving)
-    oracle.tell(rec({ kind: 'TicketSettled', owners, inUse, able, serving }), () =>
+    oracle.sendSignal(rec({ kind: 'TicketSettled', owners, inUse, able, serving }), () =>
       up.map(({ machine, status }) => `${machine.name} names ${status.leader ?? 'nobody'}`).join(', '),
     )
     return true

@@ -36,16 +36,16 @@ import {
   type World,
 } from './world.ts'
 
-/** The machines and monitors of the spec by name. */
+/** Looks up a machine or monitor of the spec by name. */
 export type Spec = (name: string) => AnyMachine
 type Start = (process: Process) => Promise<Daemon>
 
 const restartDelay = 5000
 
-/** The nodes refuse their configuration. */
+/** Thrown when a configuration or an option of the simulation is invalid. */
 export class ConfigurationError extends Error {}
 
-/** Returns what boots the machines and starts the daemons that no fault keeps down, as firmware and systemd would. */
+/** Returns a function that boots the machines and starts the daemons that no fault keeps down, as firmware and systemd would. */
 export function supervisor(world: World, spec: Spec): () => void {
   const connections = createConnections(world)
   const units = world.machines.flatMap(machine =>
@@ -56,14 +56,14 @@ export function supervisor(world: World, spec: Spec): () => void {
     })),
   )
   const satellite: Start = process => {
-    inherit(process.machine)
+    cleanUpPredecessor(process.machine)
     return startSimulatedSatellite(world, spec, connections, process, optionsOf(world, process, new Map()))
   }
   for (const machine of world.satellites) units.push({ machine, unit: 'node', start: satellite })
   if (world.setup.booth?.floating) runFloating(world, spec)
   return () => {
     connections.check()
-    // For its monitor to find. An action that is in progress reports first.
+    // Marks the resource of a dead floating member as stopped, so that its monitor fails. An action in progress reports first.
     for (const one of world.setup.booth?.floating ? world.machines : [])
       if (!one.processes.has('booth') && one.resources.get(memberResource)?.failed === false)
         setInstance(world, one, memberResource, undefined)
@@ -73,13 +73,8 @@ export function supervisor(world: World, spec: Spec): () => void {
         if (machine.switchedOff.size === bothSupplies.length) machine.switchedOff.clear()
         setPower(world, machine, true)
       }
-      if (
-        machine.on &&
-        !machine.processes.has(unit) &&
-        now >= machine.notBefore[unit] &&
-        !keptDown(world, machine, unit)
-      )
-        void live(world, { machine, unit, alive: true, hangUps: new Set() }, start)
+      const due = machine.on && !machine.processes.has(unit) && now >= machine.notBefore[unit]
+      if (due && !keptDown(world, machine, unit)) void runDaemon(world, machine, unit, start)
     }
   }
 }
@@ -91,7 +86,7 @@ function runFloating(world: World, spec: Spec): void {
     role: (machine, resource, promoted, active) => {
       if (resource !== memberResource || promoted) return
       if (!active) endProcess(world, machine.processes.get('booth'))
-      else void live(world, { machine, unit: 'booth', alive: true, hangUps: new Set() }, starts.get(machine) as Start)
+      else void runDaemon(world, machine, 'booth', starts.get(machine) as Start)
     },
   })
 }
@@ -102,8 +97,8 @@ export function keptDown({ faults }: World, { name }: Machine, unit: Unit): bool
   )
 }
 
-async function live(world: World, process: Process, start: Start): Promise<void> {
-  const { machine, unit } = process
+async function runDaemon(world: World, machine: Machine, unit: Unit, start: Start): Promise<void> {
+  const process: Process = { machine, unit, alive: true, hangUps: new Set() }
   machine.processes.set(unit, process)
   for (const one of world.observers) one.started?.(process)
   let error: Error | undefined
@@ -116,7 +111,7 @@ async function live(world: World, process: Process, start: Start): Promise<void>
   }
   if (!process.alive) return
   world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
-  // The operator follows the advice in the refusal. A ring node has to manage unaided.
+  // The operator deletes a member's unusable state, as the error advises. A ring node has to recover unaided.
   if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)
   else if (error && !(error instanceof PortError) && !error.message.startsWith('--floating cannot read'))
     violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
@@ -131,7 +126,9 @@ function optionsOf(
 ): DaemonOptions & { readonly system: System } {
   const { machine, unit } = process
   return {
-    ...{ folder: folders[unit], seed: machine.r.next(), system: systemOf(world, process, peers) },
+    folder: folders[unit],
+    seed: machine.r.next(),
+    system: systemOf(world, process, peers),
     log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
     observer: host => {
       process.host = host
@@ -149,11 +146,11 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: wholeMachines.map(spec) }
     : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
-  const node = accepted(
+  const node = nodeOrThrow(
     configureNode(stack, machine.nodeid, {
       ...(isParent && { Parent: parentConfigOf(world) }),
       ...machineConfigs(conf),
-      // Small enough for these CIBs to meet them. A stuck agent must not hold up what a ticket waits for.
+      // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
       ControllerWords: { largestPart: 2000 },
       Controller: { initial: cluster, reloads: true, ...(!world.setup.booth && { window: 3 }) },
       Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
@@ -162,7 +159,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
-    inherit(machine)
+    cleanUpPredecessor(machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
     const { port } = conf.totem
@@ -170,20 +167,20 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   }
 }
 
-function inherit(machine: Machine): void {
-  forgetUnrecorded(machine)
-  // A real daemon finds them in its folder `in-flight`.
+function cleanUpPredecessor(machine: Machine): void {
+  dropUnrecordedDefinitions(machine)
+  // A real daemon finds the orphaned agents in its folder `in-flight`.
   for (const orphan of machine.agents) orphan.kill()
 }
 
-/** A daemon answers only for those resources of the last one whose record has reached the disk. */
-function forgetUnrecorded({ disk, definitions }: Machine): void {
+/** A new daemon knows how a resource was started only if its predecessor's record has reached the disk. */
+function dropUnrecordedDefinitions({ disk, definitions }: Machine): void {
   const file = `${folders.node}/active-resources.json`
   let names: unknown[] = []
   try {
     names = (JSON.parse(disk.read(file)) as { probe: { name: string } }[]).map(one => one.probe.name)
   } catch {
-    // Lost or torn.
+    // The file is missing or truncated.
   }
   for (const resource of definitions.keys()) if (!names.includes(resource)) definitions.delete(resource)
 }
@@ -197,27 +194,27 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const peers = new Map(conf.members.map(({ id }, i) => [id as NodeId, machines[i] as Machine]))
   const addresses = new Map(conf.members.map(({ id, ip }) => [id as NodeId, ip as string]))
   const self = conf.members[machines.indexOf(listed)]?.id as NodeId
-  const nodes = new Map(
-    conf.tickets.map(one => [
-      one.name,
-      accepted(
-        ticketNode(spec, conf, one, self, {
-          keeps: 'Registry',
-          reports: Boolean(machine.site),
-          watches: Boolean(machine.site),
-          floating,
-        }),
-      ),
-    ]),
-  )
+  const isSite = Boolean(machine.site)
+  const settings = { keeps: 'Registry', reports: isSite, watches: isSite, floating } as const
+  const nodes = new Map(conf.tickets.map(one => [one.name, nodeOrThrow(ticketNode(spec, conf, one, self, settings))]))
   const { fractions, maxtimeskew } = conf
   const sites = new Map([...addresses].filter(([id]) => peers.get(id)?.site))
   return process => {
     const options = optionsOf(world, process, peers)
     return startMember({
-      ...{ ...options, self, addresses, nodes, fractions, maxtimeskew, members: new Set(peers.keys()) },
-      ...{ port: 9929, patience: 3000, registry: true, isSite: Boolean(machine.site) },
-      ...{ floating, handler: handlerOf(world, listed, options.system.clock) },
+      ...options,
+      self,
+      addresses,
+      nodes,
+      fractions,
+      maxtimeskew,
+      members: new Set(peers.keys()),
+      port: 9929,
+      patience: 3000,
+      registry: true,
+      isSite,
+      floating,
+      handler: handlerOf(world, listed, options.system.clock),
       ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
       ...(replicated &&
         machine.site && { services: [simulatedReplication(spec('ConfigReplica'), machine, self, sites)] }),
@@ -237,7 +234,7 @@ function handlerOf(world: World, machine: Machine, clock: Clock): RunHandler {
     })
 }
 
-function accepted(made: { readonly node: Node } | { readonly refused: readonly string[] }): Node {
-  if ('refused' in made) throw new ConfigurationError(made.refused.join('; '))
-  return made.node
+function nodeOrThrow(configured: { readonly node: Node } | { readonly refused: readonly string[] }): Node {
+  if ('refused' in configured) throw new ConfigurationError(configured.refused.join('; '))
+  return configured.node
 }

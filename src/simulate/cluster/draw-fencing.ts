@@ -3,7 +3,7 @@ import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { pairs } from './cib.ts'
 import { bothSupplies, type PowerSwitch, type SiteSetup } from './setup.ts'
 
-export interface DrawnFencing {
+interface DrawnFencing {
   readonly devices: readonly Tag[]
   readonly levels: readonly Tag[]
   readonly constraints: readonly Tag[]
@@ -11,7 +11,7 @@ export interface DrawnFencing {
   readonly summary: string
 }
 
-/** Fence devices that can fence each of these nodes if they are chosen rightly, among some that must not be used. */
+/** Draws fence devices that can fence every node if the fencer selects them correctly, and some that it must not use. */
 export function drawFencing(r: Random, names: readonly string[], ring: readonly string[]): DrawnFencing {
   const switches = new Map<string, PowerSwitch>()
   const devices: Tag[] = []
@@ -23,8 +23,8 @@ export function drawFencing(r: Random, names: readonly string[], ring: readonly 
     const wired = { plugs: plugged(names), supplies: bothSupplies, lists: true, ...wiring }
     switches.set(id, wired)
     const type = wired.lists ? 'fence_simulated' : 'fence_simulated_status'
-    const told = pairs('instance_attributes', id, { ip: id, ...parameters })
-    devices.push(tag('primitive', { id, class: 'stonith', type }, [told, ...meta]))
+    const attributes = pairs('instance_attributes', id, { ip: id, ...parameters })
+    devices.push(tag('primitive', { id, class: 'stonith', type }, [attributes, ...meta]))
   }
   function level(index: number, devices: string): void {
     for (const target of names) levels.push(tag('fencing-level', { id: `${target}-${index}`, target, index, devices }))
@@ -33,7 +33,7 @@ export function drawFencing(r: Random, names: readonly string[], ring: readonly 
   if (r.chance(0.15))
     add('disabled', listed, { supplies: [] }, [pairs('meta_attributes', 'disabled', { 'target-role': 'Stopped' })])
   if (r.chance(0.2)) {
-    // It has no host list, and switches this node whichever it is asked for. Its parameters or only `list` reveal that.
+    // This device has no host list and always switches the same node. Only its `port` parameter or its `list` action reveals that.
     const port = r.pick(names)
     add('fixed-port', port === names[0] ? { port } : {}, { plugs: plugged([port]) })
   }

@@ -30,7 +30,7 @@ ${handler ? 'before-acquire-handler = simulated' : ''}
 ${manual ? 'mode = manual' : ''}
 `
 
-/** A random topology with random CIBs. */
+/** Draws a random topology with random CIBs. */
 export function drawSetup(r: Random): Setup {
   const geo = r.chance(0.3)
   const lossPolicy = r.pick(['stop', 'stop', 'fence'])
@@ -39,21 +39,17 @@ export function drawSetup(r: Random): Setup {
   )
   const registry = r.fork(1)
   const has = (share: number): boolean => geo && registry.chance(share)
-  const [floating, secure, bidding, checking, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
+  const [floating, secure, bidding, withHandler, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
   const [manual, replicated] = [has(0.12), has(0.2)]
-  const [tls, bids, handler] = [secure || replicated, bidding && !manual, checking && !manual]
+  const [tls, bids, handler] = [secure || replicated, bidding && !manual, withHandler && !manual]
   const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
   const satellites = geo ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
   const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
   const sites = sizes.map((size, i) => {
     const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
-    return drawSite(
-      r,
-      names,
-      drawConf(r, names, i + 1, geo),
-      { geo, dependents, lossPolicy, floating, unowned, ...(replicated && { shared: r.fork(7) }) },
-      remotes,
-    )
+    const conf = drawConf(r, names, i + 1, geo)
+    const ticketing = { geo, dependents, lossPolicy, floating, unowned, ...(replicated && { shared: r.fork(7) }) }
+    return drawSite(r, names, conf, ticketing, remotes)
   })
   const conf = geo ? readBoothConf(boothConf(floating, handler, manual), 'booth.conf').conf : undefined
   const features = Object.entries({ floating, tls, bids, handler, unowned, manual, replicated, satellites }).flatMap(
@@ -68,7 +64,7 @@ export function drawSetup(r: Random): Setup {
   }
 }
 
-/** With limits small enough for so few to meet them. */
+/** The limits of the parents are low, so that a few satellites reach them. */
 function drawSatellites(r: Random, tickets: boolean): SatellitesSetup | undefined {
   if (!r.chance(0.15)) return undefined
   const limits = { window: 2, retries: 2, ...r.pick([{}, { history: 12, mark: 3 }]) }
@@ -76,7 +72,7 @@ function drawSatellites(r: Random, tickets: boolean): SatellitesSetup | undefine
   return { ...drawn, limits, remotes: tickets ? 0 : r.pick([0, 1, 2, 2]) }
 }
 
-/** What is banned from the satellites is recovered during their grace period. */
+/** Bans some resources from the satellites. Such resources are recovered even during a satellite's grace period. */
 function drawBans(r: Random, ids: readonly string[], remotes: readonly string[]): Tag[] {
   return ids
     .filter(() => r.chance(0.5))
@@ -90,7 +86,7 @@ function drawConf(r: Random, names: readonly string[], site: number, geo: boolea
   const nodes = names.map((name, i) =>
     section('node', `name: ${name}`, `nodeid: ${i + 1}`, `ring0_addr: 10.0.${site}.${i + 1}`),
   )
-  // Most seeds let an idle token rest early: its rotations are the dearest part of a run.
+  // Most seeds hold an idle token early, because its rotations are the most expensive part of a run.
   const idling = r.chance(0.9) ? ['seqno_unchanged_const: 3', 'merge: 1000'] : []
   const token = [`token: ${geo ? 1500 : r.pick([1000, 3000, 3000])}`, 'token_coefficient: 0']
   const pair = names.length === 2 && r.chance(0.9) ? ['two_node: 1', `wait_for_all: ${r.between(0, 1)}`] : []
@@ -101,7 +97,7 @@ function drawConf(r: Random, names: readonly string[], site: number, geo: boolea
   return readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
 }
 
-interface Ticketing {
+interface TicketSetup {
   readonly geo: boolean
   readonly dependents: Dependents
   readonly lossPolicy: string
@@ -115,7 +111,7 @@ function drawSite(
   r: Random,
   ring: readonly string[],
   conf: CorosyncConf,
-  ticketing: Ticketing,
+  ticketing: TicketSetup,
   remotes: readonly string[],
 ): SiteSetup & { readonly summary: string } {
   const names = [...ring, ...remotes]
@@ -148,7 +144,7 @@ function drawSite(
       {},
       names.map((uname, i) => tag('node', { ...idOf(i), uname }, [scores(uname)])),
     ),
-    tag('resources', {}, [...fencing.devices, ...resources, ...ofRegistry(ticketing)]),
+    tag('resources', {}, [...fencing.devices, ...resources, ...registryResources(ticketing)]),
     tag('constraints', {}, [
       ...fencing.constraints,
       ...drawConstraints(r, names, ids, ticketing),
@@ -160,15 +156,11 @@ function drawSite(
   ]
   const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
   const nodes = `${names.join(' ')}${conf.quorum.twoNode ? ' (two_node)' : ''}`
-  return {
-    switches: fencing.switches,
-    conf,
-    cib,
-    summary: `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`,
-  }
+  const summary = `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`
+  return { switches: fencing.switches, conf, cib, summary }
 }
 
-function ofRegistry({ floating, unowned }: Ticketing): Tag[] {
+function registryResources({ floating, unowned }: TicketSetup): Tag[] {
   return [...(floating ? [memberResource] : []), ...(unowned ? [replica] : [])].map(id =>
     tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
       tag('operations', {}, [tag('op', { id: `${id}-0`, name: 'monitor', interval: 5 })]),
@@ -176,7 +168,8 @@ function ofRegistry({ floating, unowned }: Ticketing): Tag[] {
   )
 }
 
-function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, transientScores: boolean): Tag[] {
+function drawResources(r: Random, size: number, { geo, dependents }: TicketSetup, transientScores: boolean): Tag[] {
+  const stopTimeouts = geo ? [10, 20, 60, 60] : [10, 20, 20, 200]
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
@@ -186,37 +179,34 @@ function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, 
         : []),
       tag('operations', {}, [
         ...monitors,
-        tag('op', {
-          id: `${id}-stop`,
-          name: 'stop',
-          interval: 0,
-          timeout: r.pick(geo ? [10, 20, 60, 60] : [10, 20, 20, 200]),
-        }),
+        tag('op', { id: `${id}-stop`, name: 'stop', interval: 0, timeout: r.pick(stopTimeouts) }),
       ]),
     ])
   }
   const clone = (id: string, promotable: boolean): Tag =>
     tag('clone', { id: `${id}-clone` }, [
       pairs('meta_attributes', id, {
-        ...{ promotable: String(promotable), notify: String(r.chance(0.5)), interleave: String(r.chance(0.5)) },
+        promotable: String(promotable),
+        notify: String(r.chance(0.5)),
+        interleave: String(r.chance(0.5)),
         'clone-max': r.chance(0.7) ? size : r.between(1, size),
       }),
       primitive(id, promotable ? ['Promoted', 'Unpromoted'] : undefined),
     ])
-  const menu = [
+  const candidates = [
     primitive('mail'),
     tag('group', { id: 'site' }, [primitive('address'), primitive('web')]),
     clone('worker', false),
     clone('db', true),
   ]
   const chosen = [
-    ...menu.filter(() => r.chance(geo ? 0.2 : 0.4)),
+    ...candidates.filter(() => r.chance(geo ? 0.2 : 0.4)),
     ...[...dependents].map(([id, role]) => (role === 'Promoted' ? clone(id, true) : primitive(id))),
   ]
-  return chosen.length > 0 ? chosen : [r.pick(menu)]
+  return chosen.length > 0 ? chosen : [r.pick(candidates)]
 }
 
-function drawConstraints(r: Random, names: readonly string[], ids: readonly string[], ticketing: Ticketing): Tag[] {
+function drawConstraints(r: Random, names: readonly string[], ids: readonly string[], ticketing: TicketSetup): Tag[] {
   const all: Tag[] = []
   const add = (name: string, attributes: Tag['attributes']): void =>
     void all.push(tag(name, { id: `constraint-${all.length}`, ...attributes }))

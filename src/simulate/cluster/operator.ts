@@ -1,22 +1,22 @@
 import type { Json } from '../../trace/values.ts'
-import { ticketAt } from './beliefs.ts'
 import { editedCib, type Version } from './cib.ts'
+import { ticketAt } from './daemon-state.ts'
 import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
-import { type Machine, memberOf, runs, type Site, violate, type World } from './world.ts'
+import { isRunning, type Machine, memberOf, type Site, violate, type World } from './world.ts'
 
-/** Gives commands through control sockets, and remembers the answers. */
+/** The simulated administrator, who sends commands to control sockets and records the answers. */
 export interface Operator {
-  /** Returns what undoes it, if it is a command that lasts. */
+  /** Sends a command. For standby and maintenance, it returns a function that undoes the command. */
   readonly command: (fault: Fault, machine: Machine) => (() => void) | undefined
   readonly endMaintenance: (site: Site) => void
   /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too. */
   readonly overwrote: (site: Site, serial: number) => boolean
   readonly version: (site: Site, serial: number) => Version
-  /** Whether the answers leave no doubt that it is. */
+  /** Whether the answers prove that the machine is in standby. */
   readonly inStandby: (machine: Machine) => boolean
-  /** Whether a member confirmed a grant, and no revoke has been sent since that grant was. */
+  /** Whether a member has confirmed a grant that was sent after the last revoke. */
   readonly granted: () => boolean
   readonly waiting: () => boolean
   /** Whether a restart of a resource was sent to this site. */
@@ -36,27 +36,27 @@ export function createOperator(world: World): Operator {
   )
   const standbys: { readonly machine: Machine; readonly on: boolean; readonly alone: boolean; done: boolean }[] = []
   const restarted = new Set<Site | undefined>()
-  /** Where a manual ticket may be granted. */
+  /** The member at which a manual ticket may currently be granted. */
   let manualOwner: Machine | undefined
-  let [revokedAt, grantedAt, grantSentAt, open] = [-1, -1, -1, 0]
+  let [revokedAt, grantedAt, grantSentAt, pending] = [-1, -1, -1, 0]
 
-  async function ask(machine: Machine, unit: Unit, what: string, asked: object): Promise<Json | undefined> {
+  async function submit(machine: Machine, unit: Unit, label: string, body: object): Promise<Json | undefined> {
     // Any node of the cluster will do.
     const at =
-      unit === 'node' && (!runs(machine, unit) || world.satellites.includes(machine))
-        ? (machine.site?.machines.find(one => runs(one, unit)) ?? machine)
+      unit === 'node' && (!isRunning(machine, unit) || world.satellites.includes(machine))
+        ? (machine.site?.machines.find(one => isRunning(one, unit)) ?? machine)
         : unit === 'booth'
           ? memberOf(machine)
           : machine
-    open++
+    pending++
     try {
-      const answer = await request(world, at, unit, asked)
-      world.log('operator', `${what} on ${at.name}: ${JSON.stringify(answer)}`)
+      const answer = await request(world, at, unit, body)
+      world.log('operator', `${label} on ${at.name}: ${JSON.stringify(answer)}`)
       return answer
     } catch (error) {
-      return void world.log('operator', `${what} on ${at.name} fails: ${(error as Error).message}`)
+      return void world.log('operator', `${label} on ${at.name} fails: ${(error as Error).message}`)
     } finally {
-      open--
+      pending--
     }
   }
 
@@ -65,11 +65,11 @@ export function createOperator(world: World): Operator {
     const { acknowledged: _, ...last } = replacements.findLast(one => one.site === site) as Replacement
     const next: Replacement = { ...last, ...change, serial: last.serial + 1, sent: clock.now() }
     replacements.push(next)
-    const asked = { do: 'resources-configure', cib: editedCib(site, next) }
-    if (await ask(machine, 'node', `change ${next.serial} of the CIB`, asked)) next.acknowledged = clock.now()
+    const body = { do: 'resources-configure', cib: editedCib(site, next) }
+    if (await submit(machine, 'node', `change ${next.serial} of the CIB`, body)) next.acknowledged = clock.now()
   }
 
-  /** Only the operator keeps a manual ticket from two sites. This one grants it elsewhere only after a successful revoke at the owner. */
+  /** Only the operator prevents two owners of a manual ticket. It grants elsewhere only after a successful revoke at the owner. */
   async function setManualTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<void> {
     const at = manualOwner ?? machine
     if (kind === 'grant') manualOwner = at
@@ -80,14 +80,14 @@ export function createOperator(world: World): Operator {
   /** Resolves with whether a member answered that it succeeded. */
   async function setTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<boolean> {
     if (!world.setup.booth) {
-      void ask(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
+      void submit(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
       return false
     }
     const sent = clock.now()
     if (kind === 'revoke') revokedAt = sent
     else grantSentAt = sent
     const owner = world.sites.find(site => ticketAt(site)?.granted)?.machines[0]
-    const answer = await ask(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
+    const answer = await submit(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
     if ((answer as { result?: string } | undefined)?.result !== 'Success') return false
     if (kind === 'grant') grantedAt = sent
     // A grant may overtake the answer to a forwarded revoke.
@@ -103,15 +103,16 @@ export function createOperator(world: World): Operator {
     const sent = { machine, on, alone: standbys.every(one => one.machine !== machine || one.done), done: false }
     standbys.push(sent)
     sent.done =
-      (await ask(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })) !== undefined
+      (await submit(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })) !== undefined
   }
 
-  /** Only of a machine that is off, and the operator keeps it so until the answer. */
+  /** Confirms fencing only for a machine that is off, and keeps that machine off until the answer arrives. */
   async function confirmFenced(machine: Machine): Promise<void> {
     if (machine.on) return
-    const held: Fault = { at: clock.now(), kind: 'power-off', on: [machine.name] }
+    const node = machine.name
+    const held: Fault = { at: clock.now(), kind: 'power-off', on: [node] }
     world.faults.add(held)
-    await ask(machine, 'node', `confirm-fenced ${machine.name}`, { do: 'resources-confirm-fenced', node: machine.name })
+    await submit(machine, 'node', `confirm-fenced ${node}`, { do: 'resources-confirm-fenced', node })
     world.faults.delete(held)
   }
 
@@ -121,7 +122,7 @@ export function createOperator(world: World): Operator {
       case 'replace':
         return void replace(machine, { edit: { how: action, resource: subject, node } } as Partial<Version>)
       case 'cleanup':
-        return void ask(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
+        return void submit(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
       case 'confirm-fenced':
         return void confirmFenced(machine)
       case 'grant':
@@ -129,20 +130,17 @@ export function createOperator(world: World): Operator {
         return void (world.setup.booth?.manual ? setManualTicket : setTicket)(machine, kind, subject)
       case 'restart':
         restarted.add(machine.site)
-        return void ask(machine, 'node', kind, { do: 'resources-restart', resource: subject, timeout: 30_000 })
+        return void submit(machine, 'node', kind, { do: 'resources-restart', resource: subject, timeout: 30_000 })
       case 'edit': {
         const values = { note: String(Math.floor(clock.now())) }
-        return void ask(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
+        return void submit(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
       }
-      case 'bid':
-        return void ask(machine, 'booth', kind, {
-          do: 'ticket-bid',
-          ticket: subject,
-          value: amount,
-          failback: action === 'failback',
-        })
+      case 'bid': {
+        const body = { do: 'ticket-bid', ticket: subject, value: amount, failback: action === 'failback' }
+        return void submit(machine, 'booth', kind, body)
+      }
       case 'release':
-        return void ask(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
+        return void submit(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
       case 'standby':
         void standby(machine, true)
         return () => void standby(machine, false)
@@ -168,7 +166,7 @@ export function createOperator(world: World): Operator {
       return last?.done === true && last.on && last.alone
     },
     granted: () => grantedAt > revokedAt,
-    waiting: () => open > 0,
+    waiting: () => pending > 0,
     restartedAt: site => restarted.has(site),
   }
 }

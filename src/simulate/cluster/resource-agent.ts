@@ -6,22 +6,22 @@ import { isAgentFault, type Kind } from './schedule.ts'
 import { request } from './system.ts'
 import { type Instance, type Machine, setInstance, violate, type World } from './world.ts'
 
-/** An agent's process: it yields the milliseconds that it works for, and returns how it exits. */
+/** An agent's process. It yields the duration of each step in milliseconds, and returns its exit code and output. */
 export type Steps = Generator<number, { readonly code: number; readonly output?: string }>
 
 export interface Behaviour {
   readonly recurring: boolean
-  readonly hinders?: string | undefined
-  readonly stops?: boolean
-  readonly probes?: boolean
+  readonly faultyResource?: string | undefined
+  readonly isStop?: boolean
+  readonly isProbe?: boolean
   readonly steps: Steps
 }
 
 const runningPromoted = 8
 const failedPromoted = 9
 const lsbStopped = 3
-/** These suffer the faults of the actions that they stand in for. */
-const faultsOf: Readonly<Record<string, string>> = {
+/** A fault that targets the action on the right also affects the action on the left. */
+const faultActions: Readonly<Record<string, string>> = {
   migrate_to: 'stop',
   migrate_from: 'start',
   'reload-agent': 'start',
@@ -37,15 +37,15 @@ export function resourceAgent(
   const [action = '', unit = path.basename(file)] = args
   const instance = env.OCF_RESOURCE_INSTANCE
   const resource = instance ?? [...(machine.site?.primitives ?? [])].find(([, one]) => one.agent === unit)?.[0]
-  const asksState = action === 'status' || action === 'is-active'
-  const recurring = asksState || Number(env.OCF_RESKEY_CRM_meta_interval) > 0
+  const isStatus = action === 'status' || action === 'is-active'
+  const recurring = isStatus || Number(env.OCF_RESKEY_CRM_meta_interval) > 0
   const primitive = resource?.split(':')[0]
-  const task = asksState ? 'monitor' : action
+  const task = isStatus ? 'monitor' : action
   const fault = [...world.faults].find(
     one =>
       isAgentFault(one) &&
       one.on.includes(machine.name) &&
-      one.action === (task === 'monitor' && !recurring ? 'probe' : (faultsOf[task] ?? task)) &&
+      one.action === (task === 'monitor' && !recurring ? 'probe' : (faultActions[task] ?? task)) &&
       (one.subject ?? primitive) === primitive,
   )
 
@@ -54,27 +54,24 @@ export function resourceAgent(
     if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
     const began = world.clock.now()
     const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
-    if (instance !== undefined && !recurring) followDefinition(world, machine, instance, task, definition)
+    if (instance !== undefined && !recurring) trackDefinition(world, machine, instance, task, definition)
     if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
-    if (
-      task === 'migrate_to' &&
-      !migrate(world, machine, resource, { to: env.OCF_RESKEY_CRM_meta_migrate_target, began, code })
-    )
-      return { code: codes.generic }
+    const to = env.OCF_RESKEY_CRM_meta_migrate_target
+    if (task === 'migrate_to' && !migrate(world, machine, resource, { to, began, code })) return { code: codes.generic }
     if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
     // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
     if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
       yield* setScore(world, machine, resource)
-    if (!asksState || code === codes.ok) return { code, output: 'active' }
-    // Neither has a word for "failed, and still active" that would not read as stopped.
+    if (!isStatus || code === codes.ok) return { code, output: 'active' }
+    // Init scripts and systemctl have no code for "failed, but still active" that the daemon would not interpret as stopped.
     return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
   }
   return {
     recurring,
-    stops: task === 'stop',
-    probes: task === 'monitor' && !recurring,
-    hinders: fault && primitive,
+    isStop: task === 'stop',
+    isProbe: task === 'monitor' && !recurring,
+    faultyResource: fault && primitive,
     steps: steps(),
   }
 }
@@ -89,12 +86,12 @@ function report(world: World, machine: Machine, signal: object): void {
   for (const one of world.observers) one.agent?.(machine, signal)
 }
 
-/** As `crm_master` does, it waits for the daemon, though not for long. */
+/** Sets the promotion score as `crm_master` does, and waits up to 500 ms for the daemon's answer. */
 function* setScore(world: World, machine: Machine, resource: string): Generator<number, void> {
   const instance = machine.resources.get(resource)
   const value = instance ? String(instance.promoted ? 10 : 5) : null
   if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
-  // As ping and PAF do.
+  // The agent also sets a dampened and a private attribute, as the ping and PAF agents do.
   for (const more of [
     { name: 'dampened', dampen: 2000 },
     { name: 'private', private: true },
@@ -107,7 +104,7 @@ function* setScore(world: World, machine: Machine, resource: string): Generator<
   for (let tries = 0; waiting && tries < 10; tries++) yield 50
 }
 
-/** The resource travels whatever the state of the ring, and sometimes although the agent reports a failure. */
+/** Moves the resource regardless of the ring's state, sometimes even if the agent reports a failure. Returns whether it moved. */
 function migrate(
   world: World,
   source: Machine,
@@ -127,21 +124,18 @@ function migrate(
   return true
 }
 
-/** A stop by another agent, or of another address, would leave a real resource running. */
-function followDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
+/** Checks that a resource is stopped with the agent and parameters of its start. Any other stop would leave a real resource running. */
+function trackDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
   const { definitions, resources, name } = machine
   const started = definitions.get(resource) ?? definition
   if (action === 'start') definitions.set(resource, definition)
   if (action === 'monitor' && started !== definition) definitions.delete(resource)
-  if (action === 'stop' && resources.has(resource) && started !== definition)
-    violate(
-      world,
-      'stoppedAsStarted',
-      `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`,
-    )
+  if (action !== 'stop' || !resources.has(resource) || started === definition) return
+  const text = `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`
+  violate(world, 'stoppedAsStarted', text)
 }
 
-/** A resource counts as active from the beginning of its start to the end of a successful stop; so it is with promotion. */
+/** A resource is active from the beginning of its start to the end of a successful stop, and likewise promoted from promote to demote. */
 function* perform(
   world: World,
   machine: Machine,

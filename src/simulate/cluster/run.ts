@@ -12,7 +12,7 @@ import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
 import { createWorld, type Violation, violate, type World } from './world.ts'
 
-/** With a schedule, this determines a run. */
+/** A trial and a fault schedule together determine a run. */
 export interface Trial {
   readonly spec: Spec
   readonly setup: Setup
@@ -23,22 +23,22 @@ export interface Trial {
 }
 
 export interface Run {
-  /** Those that had begun by its end. */
+  /** The faults whose scheduled time the run has reached. */
   readonly faults: readonly Fault[]
   readonly violation: Violation | undefined
   readonly steps: number
-  /** Milliseconds. */
+  /** Simulated time in milliseconds. */
   readonly simulated: number
   readonly excused: number
 }
 
 const tick = 500
-/** Beside the longest monitor interval, and the time in which an agent is slow or hangs. */
+/** The time allowed for recovery. The longest monitor interval and the longest timeout of a faulty agent are added to it. */
 const recoveryTime = 180_000
 const satelliteTime = 90_000
-const mostStepsInTick = 500_000
+const maxStepsPerTick = 500_000
 
-/** Plays the schedule; awaits recovery with the faults that last until repaired; repairs those; and awaits recovery again. */
+/** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
   { spec, setup, facts, seed, observe }: Trial,
   faults: readonly Fault[],
@@ -56,7 +56,7 @@ export async function runSchedule(
   const repairs: (() => void)[] = []
   let steps = 0
 
-  async function pass(ms: number): Promise<void> {
+  async function runFor(ms: number): Promise<void> {
     for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
       clock.at(clock.now(), supervise)
       steps += await advance(world, clock.now() + tick)
@@ -65,58 +65,53 @@ export async function runSchedule(
     }
   }
   async function recover(): Promise<void> {
-    await pass(Math.max(...setup.sites.map(({ conf: { totem } }) => totem.token + totem.consensus)))
+    await runFor(Math.max(...setup.sites.map(({ conf: { totem } }) => totem.token + totem.consensus)))
     let left = recoveryTime + Math.max(...facts.map(one => one.longestInterval))
-    const late = [...world.machines, ...world.satellites].flatMap(one =>
-      [...one.agents].filter(agent => agent.hinders).map(agent => agent.timeout),
+    const agentTimeouts = [...world.machines, ...world.satellites].flatMap(one =>
+      [...one.agents].filter(agent => agent.faultyResource).map(agent => agent.timeout),
     )
-    left += Math.max(0, ...late)
+    left += Math.max(0, ...agentTimeouts)
     const isOver = (): boolean =>
       hasRecovered(world, oracle, operator, left <= 0) && convergence.hasConverged(left <= 0)
-    for (; !world.violation && !isOver(); left -= 4 * tick) await pass(4 * tick)
+    for (; !world.violation && !isOver(); left -= 4 * tick) await runFor(4 * tick)
     checkRestartHolds(world, operator.restartedAt)
-    const amiss = world.faults.size === 0 ? clients.amiss : clients.orphan
-    for (let left = satelliteTime; !world.violation && amiss(); left -= tick) {
-      if (left <= 0) violate(world, 'satellitesRecover', amiss() as string)
-      await pass(tick)
+    const problem = world.faults.size === 0 ? clients.problem : clients.orphan
+    for (let left = satelliteTime; !world.violation && problem(); left -= tick) {
+      if (left <= 0) violate(world, 'satellitesRecover', problem() as string)
+      await runFor(tick)
     }
   }
 
-  let [toBegin, lastEnd] = [faults.length, 0]
+  let [pendingFaults, lastEnd] = [faults.length, 0]
   whenDue(world, faults, fault => {
     const end = inject(world, operator, fault)
     assumptions.sample()
-    toBegin--
+    pendingFaults--
     lastEnd = Math.max(lastEnd, clock.now() + (fault.ms ?? 0))
     if (fault.ms === undefined) repairs.push(end)
     else clock.at(clock.now() + fault.ms, end)
   })
   await catchingRejections(world, async () => {
-    while (!world.violation && (toBegin > 0 || clock.now() < lastEnd)) await pass(tick)
+    while (!world.violation && (pendingFaults > 0 || clock.now() < lastEnd)) await runFor(tick)
     await recover()
     if (repairs.length === 0 || world.violation) return
     // A lasting fault may cost a site its ticket only later.
-    await pass(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + one.acquireAfter)))
+    await runFor(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + one.acquireAfter)))
     for (const repair of repairs) repair()
     await recover()
   })
   const simulated = clock.now()
-  return {
-    faults: faults.filter(one => one.at <= simulated),
-    violation: world.violation,
-    steps,
-    simulated,
-    excused: oracle.excused(),
-  }
+  const reached = faults.filter(one => one.at <= simulated)
+  return { faults: reached, violation: world.violation, steps, simulated, excused: oracle.excused() }
 }
 
-/** Services use promises. After each event all their continuations run, as in Node's own loop, so their order is determined. */
+/** Runs events up to `until`. All promise continuations run after each event, as in Node's event loop, so the order is deterministic. */
 function advance(world: World, until: number): Promise<number> {
   return new Promise(resolve => {
     const resolved = Promise.resolve()
     let steps = 0
     const counted = (): boolean => ++steps > 0
-    // A tick that a microtask asks for comes when there are no more microtasks.
+    // A `nextTick` callback that a microtask schedules runs only when the microtask queue is empty.
     const afterMicrotasks = (): void => process.nextTick(next)
     function next(): void {
       const before = steps
@@ -125,7 +120,7 @@ function advance(world: World, until: number): Promise<number> {
       } catch (error) {
         crashed(world, error)
       }
-      if (steps > mostStepsInTick) violate(world, 'livelock', `more than ${mostStepsInTick} events in ${tick} ms`)
+      if (steps > maxStepsPerTick) violate(world, 'livelock', `more than ${maxStepsPerTick} events in ${tick} ms`)
       if (steps === before || world.violation) resolve(steps)
       else void resolved.then(afterMicrotasks)
     }

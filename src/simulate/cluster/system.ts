@@ -1,20 +1,21 @@
-import type { NodeId } from '../../core/machine.ts'
+import type { Named, NodeId } from '../../core/machine.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { awaitWithTimeout, type Clock } from '../../runtime/host/clock.ts'
 import type { Files } from '../../runtime/host/files.ts'
 import { type Request, readRequest } from '../../runtime/protocol/request.ts'
+import type { Codec } from '../../runtime/ring/codec.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
 import { createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
+import { type Channel, channels, type OpenLinks } from '../../runtime/ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
 import type { Json } from '../../trace/values.ts'
 import { failure } from './disk.ts'
-import { linksOver } from './links.ts'
 import type { Unit } from './schedule.ts'
 import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
 
 const epoch = Date.UTC(2026, 0, 1)
-/** Datagrams that the socket of a stopped process holds. */
+/** The socket of a stopped process drops datagrams once this many callbacks are deferred. */
 const socketBuffer = 200
 
 /** The operating system as one simulated process sees it. `peers`: the machine of each node that it sends to. */
@@ -27,8 +28,8 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
     bootId: () => String(process.machine.bootedAt),
     openUdp,
     openLinks: linksOver(openUdp),
-    openControl: async (_, served) => {
-      process.control = served
+    openControl: async (_, handlers) => {
+      process.control = handlers
       process.machine.sockets.add(process.unit)
       const close = async (): Promise<void> => {
         process.control = undefined
@@ -36,34 +37,34 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
       }
       return { sendLine: () => undefined, deliver: () => undefined, close }
     },
-    ask: async (_, asked, ms = 5000) => {
+    ask: async (_, body, ms = 5000) => {
       const awake = (): Promise<void> => new Promise(clock.soon)
       await awake()
-      const answer = await awaitWithTimeout(clock, ms, request(world, process.machine, 'node', asked).finally(awake))
+      const answer = await awaitWithTimeout(clock, ms, request(world, process.machine, 'node', body).finally(awake))
       if (answer === undefined) throw new Error(`no answer in ${ms} ms`)
       return answer
     },
   }
 }
 
-/** Now, after SIGCONT, or never. */
-export function whenRunning(process: Process, act: () => void): void {
+/** Runs `action` now, or after SIGCONT if the process is stopped. If the process has ended, the action is dropped. */
+export function whenRunning(process: Process, action: () => void): void {
   if (!process.alive) return
-  if (process.stopped) process.stopped.push(act)
-  else act()
+  if (process.stopped) process.stopped.push(action)
+  else action()
 }
 
-/** One request to a control socket. Rejects as a real client does. */
-export function request(world: World, machine: Machine, unit: Unit, asked: object): Promise<Json> {
+/** Sends one request to a control socket. The promise rejects with the errors of a real client. */
+export function request(world: World, machine: Machine, unit: Unit, body: object): Promise<Json> {
   return new Promise((resolve, reject) => {
     const to = machine.processes.get(unit)
-    const served = to?.control
-    if (!served) return reject(failure(machine.sockets.has(unit) ? 'ECONNREFUSED' : 'ENOENT', 'no daemon listens'))
+    const handlers = to?.control
+    if (!handlers) return reject(failure(machine.sockets.has(unit) ? 'ECONNREFUSED' : 'ENOENT', 'no daemon listens'))
     const hangUp = (): void => reject(new Error('the node hung up'))
     to.hangUps.add(hangUp)
     const serve = async (): Promise<void> => {
-      const read = readRequest(JSON.stringify(asked))
-      const answer = 'error' in read ? { error: read.error } : await served.answer(read as Request, 0)
+      const read = readRequest(JSON.stringify(body))
+      const answer = 'error' in read ? { error: read.error } : await handlers.answer(read as Request, 0)
       to.hangUps.delete(hangUp)
       if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
       else resolve(answer)
@@ -76,7 +77,7 @@ function clockOf(world: World, process: Process): Clock {
   const { machine } = process
   const now = (): number => (world.clock.now() - machine.bootedAt) * machine.rate
   const after: Clock['after'] = (ms, fire) => {
-    // It may be cancelled while it waits for SIGCONT.
+    // A timer that is due may still be cancelled while the process waits for SIGCONT.
     let wanted = true
     const cancel = world.clock.at(world.clock.now() + ms / machine.rate, () =>
       whenRunning(process, () => wanted && fire()),
@@ -142,4 +143,35 @@ function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machin
   const udpu = udpuOver(endpoint({ datagrams }, options.addresses), createOutlet(), options)
   datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from)))
   return udpu
+}
+
+type Frame = Named & { readonly bytes: Uint8Array }
+const frameOf = (bytes: Uint8Array): Frame => ({ kind: 'Frame', bytes }) as Frame
+
+const frameCodec: Codec = {
+  encode: message => ({ bytes: (message as Frame).bytes }),
+  decode: bytes => ({ message: frameOf(bytes), from: undefined }),
+}
+
+/** Replaces TLS with datagrams of any size and with an authentic source. They can fail in more ways than connections can. */
+function linksOver(openUdp: System['openUdp']): OpenLinks {
+  return async ({ self, port, addresses, receive }) => {
+    const udp = await openUdp({
+      self,
+      port,
+      addresses,
+      codec: frameCodec,
+      blockUnlisted: true,
+      deliver: (from, message) => {
+        const { bytes } = message as Frame
+        receive(from, channels[bytes[0] as number] as Channel, bytes.subarray(1))
+      },
+    })
+    return {
+      send: (to, channel, bytes) => udp.send(to, frameOf(Buffer.concat([Buffer.of(channels.indexOf(channel)), bytes]))),
+      connected: () => true,
+      reload: () => undefined,
+      close: udp.close,
+    }
+  }
 }
