@@ -48,7 +48,7 @@ function takenOver(ms: number, fate: 'paused' | 'killed'): string {
     for (now++; flight.length > 0; now++) flight.shift()?.()
   }
   for (const host of hosts) host.start()
-  hosts[0].hear(rec({ kind: 'GrantTicket', immediate: false }))
+  hosts[0].sendSignal(rec({ kind: 'GrantTicket', immediate: false }))
   settle()
   now = ms
   hosts[2].fire('Ticket', rec({ kind: 'expires' }))

@@ -50,9 +50,9 @@ function recorded(name: string, steps: number): [string, string] {
     { incarnation: 0, changes: true, onHalt: why => expect.fail(why.message) },
   )
   host.start()
-  host.hear(rec({ kind: 'Add', n: 2 }))
+  host.sendSignal(rec({ kind: 'Add', n: 2 }))
   host.configure('Adder', { factor: 3 })
-  for (let i = 0; i < steps; i++) host.hear(rec({ kind: 'Add', n: 1 }))
+  for (let i = 0; i < steps; i++) host.sendSignal(rec({ kind: 'Add', n: 1 }))
   expect(host.fire('Adder', rec({ kind: 'rest', n: 2 }))).toBe(true)
   host.stop(true)
   trace.close()

@@ -7,14 +7,14 @@ import { simulating } from '../../explore/search/simulate.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant } from '../../lang/typed.ts'
-import { simulationRuns } from '../../simulate/model/runs.ts'
+import { simulationRun } from '../../simulate/model/runs.ts'
 import { provideWords } from '../../specs/externs/words.ts'
 import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 
 /** Beyond these a search is given up and random walks go on, always the same; beyond those a mutant has got away. */
 const mostStates = 2_500_000
 const walks = { seed: 1, runs: 20_000, depth: 500 }
-const mostDrills = 160
+const maxRuns = 160
 
 /** By model, which properties a named mutant violates; empty lists, where the mutated text does not check. */
 export function violatedBy(
@@ -40,10 +40,16 @@ export function violatedBy(
       return { model: name, properties: walkedInto(closed) }
     }
     if ([...whyNotRun(closed), ...whyNotChecked(closed)].length > 0) return { model: name, properties: [] }
-    let found: string | undefined
-    for (const one of simulationRuns(closed, 1, mostDrills, () => false)) found = one.found?.property
-    return { model: name, properties: found === undefined ? [] : [found] }
+    return { model: name, properties: violatedInRuns(closed) }
   })
+}
+
+function violatedInRuns(closed: ClosedModel): readonly string[] {
+  for (let seed = 1; seed <= maxRuns; seed++) {
+    const { violated } = simulationRun(closed, seed)
+    if (violated.length > 0) return violated
+  }
+  return []
 }
 
 function walkedInto(closed: ClosedModel): string[] {

@@ -27,6 +27,8 @@ export interface BriefViolation {
 export class PropertyChecker {
   violation: Violation | undefined
   brief: BriefViolation | undefined
+  /** All violated properties. A run ends only after the tick of its first violation, so there may be several. */
+  readonly violated = new Set<string>()
   /** The `sometimes` properties that came true, and `begins` if it did. */
   readonly seen = new Set<ClosedProperty>()
   /** The liveness properties with open obligations, which are indexed by their keys. */
@@ -58,6 +60,7 @@ export class PropertyChecker {
   }
 
   fail(property: string, why: string, brief?: Partial<BriefViolation>): void {
+    this.violated.add(property)
     this.brief ??= { property, why, node: this.#node, ...brief }
     this.violation ??= { property, why, at: this.#sim.clock.now(), ...(this.#beyond && { beyond: this.#beyond.name }) }
   }

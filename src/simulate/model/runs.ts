@@ -50,7 +50,7 @@ export function* simulationRuns(
  * Performs one run, which spends all fault budgets and repairs everything. It checks only invariants and monitors, from
  * the first state on, and only a fault takes a node down.
  */
-export function simulationRun(model: ClosedModel, seed: number): RunResult {
+export function simulationRun(model: ClosedModel, seed: number): RunResult & { readonly violated: readonly string[] } {
   const { least, most } = model.delay ?? defaultDelay
   const duplicate = model.world.duplicating > 0 ? 0.01 : 0
   const { begins: _begins, ...fromStart } = model
@@ -74,6 +74,7 @@ export function simulationRun(model: ClosedModel, seed: number): RunResult {
     seed,
     played: sim.clock.now(),
     steps: run.steps,
+    violated: [...checker.violated],
     ...(checker.brief && { found: { ...checker.brief, story } }),
   }
 }
