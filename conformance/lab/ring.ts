@@ -5,7 +5,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Model } from '../../src/formats/knet/compression.ts'
 import type { Crypto } from '../../src/formats/knet/crypto.ts'
-import { type Member, MusterMember, type MusterOptions, RealMember, type QuorumView } from './members.ts'
+import { type Member, MusterMember, type MusterOptions, type QuorumView, RealMember } from './members.ts'
 import { Network } from './network.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */

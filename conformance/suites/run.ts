@@ -24,6 +24,7 @@ import { logs } from './logs/suite.ts'
 import { mpi } from './mpi/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
 import { policy } from './policy/suite.ts'
+import { policyTables } from './policy/tables-suite.ts'
 import { incidents } from './posted/incidents-suite.ts'
 import { postedLogs } from './posted/suite.ts'
 import { programs } from './programs/suite.ts'
@@ -86,6 +87,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   simulation,
   'simulation-mutants': simulationMutants,
   'policy-random': policyRandom,
+  'policy-tables': policyTables,
   'cib-texts': cibTexts,
   'cib-schema': cibSchema,
   satellites: satellitesLive,

@@ -1,7 +1,7 @@
 import { type Block, passes, type Rule, type Test } from '../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../core/value.ts'
+import { readBoolean, readMs, readScore } from '../formats/cib/data-types.ts'
 import { readDate } from '../formats/cib/dates.ts'
-import { readMs, readScore, readBoolean } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'

@@ -1,4 +1,4 @@
-import { readNumber, readBoolean } from '../formats/cib/data-types.ts'
+import { readBoolean, readNumber } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element } from '../formats/cib/xml.ts'
 import { elementsAt } from './elements.ts'
 import { connection } from './remotes.ts'

@@ -1,6 +1,6 @@
 import type { Constraint } from '../../gen/policy/cib.ts'
 import { rec } from '../core/value.ts'
-import { readRole, readScore, readBoolean } from '../formats/cib/data-types.ts'
+import { readBoolean, readRole, readScore } from '../formats/cib/data-types.ts'
 import { readTicketName } from '../formats/cib/ticket-name.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type RuleSubject, ruleOf } from './blocks.ts'

@@ -1,7 +1,7 @@
 import type { Failures, History, NodeEntry, Promotion } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
-import { readNumber, readScore, readBoolean } from '../formats/cib/data-types.ts'
+import { readBoolean, readNumber, readScore } from '../formats/cib/data-types.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import { blocksOf, utilizationOf } from './blocks.ts'
 import type { Document } from './document.ts'

@@ -2,7 +2,7 @@ import * as cib from '../../gen/policy/cib.ts'
 import * as values from '../../gen/policy/values.ts'
 import type { RecordShape } from '../core/shape.ts'
 import { type Fields, maker, mapOf, type Rec, type SortedMap } from '../core/value.ts'
-import { readMs, readNumber, readScore, readThousandths, readBoolean } from '../formats/cib/data-types.ts'
+import { readBoolean, readMs, readNumber, readScore, readThousandths } from '../formats/cib/data-types.ts'
 
 export function makes<T extends Rec>(shape: RecordShape): (fields: Fields<T>) => T {
   return maker<T>(...shape.fields.map(field => field.name))

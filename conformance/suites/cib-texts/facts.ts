@@ -1,4 +1,4 @@
-import { readMs, readRole, readScore, readBoolean } from '../../../src/formats/cib/data-types.ts'
+import { readBoolean, readMs, readRole, readScore } from '../../../src/formats/cib/data-types.ts'
 import { type Element, within } from '../../../src/formats/cib/xml.ts'
 
 const resources = /^(?:primitive|group|clone|master|bundle|template)$/

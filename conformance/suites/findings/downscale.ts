@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { QuorumView } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
-import { type Finding, on, type Attempt, votesOf } from '../live/finding.ts'
+import { type Attempt, type Finding, on, votesOf } from '../live/finding.ts'
 
 /** One step of a scenario. `leave` is a clean shutdown, and `whole` heals the network. */
 type Step =

@@ -3,7 +3,7 @@ import { readCapture } from '../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
 import { Ring } from '../../lab/ring.ts'
-import { type Finding, on, type Attempt } from '../live/finding.ts'
+import { type Attempt, type Finding, on } from '../live/finding.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { downscaleFindings } from './downscale.ts'
 import {

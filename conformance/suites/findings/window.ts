@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Ring } from '../../lab/ring.ts'
-import { on, type Attempt } from '../live/finding.ts'
+import { type Attempt, on } from '../live/finding.ts'
 
 /** The attempts per run. The race occurred in 3 of 130 attempts with a token timeout of 300 ms, and in none of 93 with longer ones. */
 const tries = Number(process.env.MUSTER_TRIES ?? 10)

@@ -48,7 +48,7 @@ function firstDifference(wanted: string, found: string): readonly string[] {
   return at < 0 ? [] : [`-${theirs[at]?.trim()}`, `+${ours[at]?.trim()}`]
 }
 
-function distinctLines(text: string): readonly string[] {
+export function distinctLines(text: string): readonly string[] {
   return [...new Set(text.split('\n').map(line => line.trim().replace(/\s+/g, ' ')))].filter(line => line !== '')
 }
 

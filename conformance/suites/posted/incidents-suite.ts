@@ -3,8 +3,8 @@ import path from 'node:path'
 import type { NodeId } from '../../../src/core/machine.ts'
 import { incidentOf } from '../../../src/logs/incident/incident.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
-import { reportedCases } from './reported.ts'
 import { logSourcesIn } from './log-sources.ts'
+import { reportedCases } from './reported.ts'
 
 interface InjectedEvent {
   readonly ev: string

@@ -43,7 +43,15 @@ function log(node: number, first = 8): string {
     .join('\n')}\nnode ${node}`
 }
 
-const quorate: ObservedQuorum = { members: [1, 2], quorate: true, expected: 3, highest: 3, total: 2, quorum: 2, flags: 'Quorate' }
+const quorate: ObservedQuorum = {
+  members: [1, 2],
+  quorate: true,
+  expected: 3,
+  highest: 3,
+  total: 2,
+  quorum: 2,
+  flags: 'Quorate',
+}
 const streams = (first?: number): ReadonlyMap<number, readonly Entry[]> =>
   new Map([1, 2].map(node => [node, streamOfLog(log(node, first), 2026)]))
 const at = Date.UTC(2026, 0, 2, 3, 4, 6)

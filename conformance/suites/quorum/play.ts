@@ -4,7 +4,14 @@ import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { configureNode, machineConfigs, type Speaking } from '../../../src/runtime/control/configure.ts'
 import { type QuorumCluster, quorumCluster } from './cluster.ts'
 import { replayLog } from './replay-log.ts'
-import { type Action, differences, type LoggedRun, type Mismatch, type Scenario, type ObservedQuorum } from './scenario.ts'
+import {
+  type Action,
+  differences,
+  type LoggedRun,
+  type Mismatch,
+  type ObservedQuorum,
+  type Scenario,
+} from './scenario.ts'
 
 /** The result of a scenario. `looks` counts the comparisons, one for each node at each observation. */
 export type Played =

@@ -8,7 +8,7 @@ import { linkMachines, loadSpecs, packageRoot } from '../../../src/specs/load.ts
 import { play } from './play.ts'
 import { readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
-import type { Action, Scenario, ObservedQuorum } from './scenario.ts'
+import type { Action, ObservedQuorum, Scenario } from './scenario.ts'
 
 const { program } = await loadSpecs()
 if (!program) throw new Error('the shipped specs have errors')

@@ -6,7 +6,7 @@ import { type Rec, rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { neverStarted } from './play.ts'
 import { readLog } from './read-log.ts'
-import type { Action, LeftOut, LoggedRun, Scenario, ObservedQuorum } from './scenario.ts'
+import type { Action, LeftOut, LoggedRun, ObservedQuorum, Scenario } from './scenario.ts'
 
 /** One entry of events.json: `t` is the time in seconds, and `ev` the kind of event. */
 interface Entry {

@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import type { Action, LeftOut, Scenario, ObservedQuorum } from './scenario.ts'
+import type { Action, LeftOut, ObservedQuorum, Scenario } from './scenario.ts'
 
 /** NAME.json: the state of every node that is up after each command, as [partition, quorate, view]. */
 interface File {

@@ -80,7 +80,10 @@ export interface Mismatch {
 const fields = ['members', 'quorate', 'expected', 'highest', 'total', 'quorum', 'flags'] as const
 
 /** Lists the observed fields in which the machine's status differs. */
-export function differences(should: ObservedQuorum, is: ObservedQuorum): Pick<Mismatch, 'field' | 'expected' | 'found'>[] {
+export function differences(
+  should: ObservedQuorum,
+  is: ObservedQuorum,
+): Pick<Mismatch, 'field' | 'expected' | 'found'>[] {
   return fields
     .filter(field => should[field] !== undefined && show(should[field]) !== show(is[field]))
     .map(field => ({ field, expected: show(should[field]), found: show(is[field]) }))

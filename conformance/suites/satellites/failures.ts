@@ -1,5 +1,5 @@
-import { gap } from './listener.ts'
 import { type Fixture, inRingOrder, reportOf, settled, underTraffic, waitFor } from './fixture.ts'
+import { gap } from './listener.ts'
 
 export async function parentIsKilled(fixture: Fixture): Promise<void> {
   const { fleet, observer, expect } = fixture

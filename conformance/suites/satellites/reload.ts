@@ -3,9 +3,9 @@ import path from 'node:path'
 import { listNodes, readKeys, shutDown, trackShutdown } from '../../../src/client/index.ts'
 import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { satelliteAddress, satellitePort } from './conf.ts'
+import { type Fixture, reportOf, runs, waitFor } from './fixture.ts'
 import { muster } from './fleet.ts'
 import { listen } from './listener.ts'
-import { type Fixture, reportOf, runs, waitFor } from './fixture.ts'
 
 const id = 900
 

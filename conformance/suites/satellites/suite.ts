@@ -10,10 +10,10 @@ import { commands } from './commands.ts'
 import { type FleetConf, satelliteIds } from './conf.ts'
 import { startCrowd } from './crowd.ts'
 import { allParentsRestart, parentIsKilled } from './failures.ts'
+import { type Fixture, group, settled, waitFor } from './fixture.ts'
 import { createFleet } from './fleet.ts'
 import { listen } from './listener.ts'
 import { comesAndGoes } from './reload.ts'
-import { type Fixture, group, settled, waitFor } from './fixture.ts'
 
 const conf: FleetConf = {
   ring: [1, 2, 3, 4],

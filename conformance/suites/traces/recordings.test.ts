@@ -82,7 +82,9 @@ describe('the recordings', () => {
           { at: at + 2500, kind: 'heal' as const },
           ...stops(at + 4000, 1, 2, 3),
         ]
-        const judgement = check(simulateRun(machineOf, { nodes: 3, seed, links: roughLinks, acts }).map(one => one.line))
+        const judgement = check(
+          simulateRun(machineOf, { nodes: 3, seed, links: roughLinks, acts }).map(one => one.line),
+        )
         expect(judgement).toMatchObject({ judgement: 'accepted', lives: 4 })
       }),
       { numRuns: usually(2) },

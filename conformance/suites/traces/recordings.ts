@@ -4,8 +4,8 @@ import type { AnyMachine } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { Event } from '../../../src/trace/format.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
-import { boots, type RunPlan, simulateRun, stops } from './simulate-run.ts'
 import { resources, satellites, tickets } from './setups.ts'
+import { boots, type RunPlan, simulateRun, stops } from './simulate-run.ts'
 
 /** A trace that is stored in traces/, and how it is generated. */
 export interface Recording {

@@ -1,4 +1,4 @@
-import { readMs, readScore, readBoolean } from '../../formats/cib/data-types.ts'
+import { readBoolean, readMs, readScore } from '../../formats/cib/data-types.ts'
 import { within } from '../../formats/cib/xml.ts'
 import { nearest } from '../../formats/nearest.ts'
 import { type ConfiguredResource, isClone, operationsOf, outermost, type Setting, settingsIn } from './configured.ts'

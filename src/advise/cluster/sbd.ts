@@ -1,4 +1,4 @@
-import { readMs, readBoolean } from '../../formats/cib/data-types.ts'
+import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
 import type { Given, SbdFile, SbdHeader } from '../../formats/sbd.ts'
 import { settingsIn } from '../cib/configured.ts'
 import { type Cluster, type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, secondsOf } from './cluster.ts'

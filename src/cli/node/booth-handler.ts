@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { printable } from '../../runtime/resources/agents/results.ts'
 import { type Outcome, runProgram } from '../../runtime/resources/agents/program.ts'
+import { printable } from '../../runtime/resources/agents/results.ts'
 import { realAgents } from '../../runtime/resources/agents/system.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 

@@ -80,7 +80,11 @@ async function reread(running: Running, current: LoadedConf<Nodes>, given: strin
 }
 
 /** Resolves the links again; a bound link keeps its port. Throws if a name on a new or active link does not resolve. */
-async function reloadedWire({ authkey, log }: Running, current: LoadedConf<Nodes>, conf: CorosyncConf): Promise<TransportConfig> {
+async function reloadedWire(
+  { authkey, log }: Running,
+  current: LoadedConf<Nodes>,
+  conf: CorosyncConf,
+): Promise<TransportConfig> {
   const bound = (link: number) => current.wire.knet?.links.find(one => one.link === link)
   const unused = current.source.conf.knet?.links.filter(({ link }) => !bound(link)).map(one => one.link) ?? []
   const { keyfiles, knet } = await wireOf(conf, authkey, log, link => unused.includes(link))
@@ -89,7 +93,11 @@ async function reloadedWire({ authkey, log }: Running, current: LoadedConf<Nodes
 }
 
 /** With udpu only new names are resolved, so that a reload works while the name server is down. */
-async function addressesOf(current: LoadedConf<Nodes>, conf: CorosyncConf, wire?: TransportConfig): Promise<Nodes['addresses']> {
+async function addressesOf(
+  current: LoadedConf<Nodes>,
+  conf: CorosyncConf,
+  wire?: TransportConfig,
+): Promise<Nodes['addresses']> {
   const overKnet = wire?.knet?.links[0]?.addresses
   if (overKnet) return overKnet
   const { source, nodes } = current

@@ -1,9 +1,9 @@
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import {
   checkAgainstRing,
-  type SatellitesFileErrors,
   readSatellitesFile,
   type SatellitesFile,
+  type SatellitesFileErrors,
   satellitesIn,
 } from '../../runtime/satellites/satellites-file.ts'
 

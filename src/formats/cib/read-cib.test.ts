@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { readBoolean, readMs, readNumber, readScore, readThousandths } from './data-types.ts'
 import { readInstant } from './dates.ts'
 import { digestOf } from './digest.ts'
 import { readCib } from './read-cib.ts'
-import { readMs, readNumber, readScore, readThousandths, readBoolean } from './data-types.ts'
 import { limits } from './xml.ts'
 
 /** Code, line and column of each finding. */

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { nearest } from '../nearest.ts'
-import { tooManyInstances } from './instances.ts'
 import { findDefect } from './defects.ts'
+import { tooManyInstances } from './instances.ts'
 import { upgraded } from './upgrade.ts'
 import { childrenOf, type Element, readXml, within } from './xml.ts'
 

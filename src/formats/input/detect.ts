@@ -1,6 +1,6 @@
 import { withoutEscapes } from '../ansi.ts'
 import { largestFile, looksLikeBooth } from '../booth/booth-conf.ts'
-import { looksLikeStatusPart, looksLikeCibOrText } from '../cib/recognise.ts'
+import { looksLikeCibOrText, looksLikeStatusPart } from '../cib/recognise.ts'
 import { logLine } from '../corosync-log.ts'
 import { logTime, timeIn } from '../log-times.ts'
 import { isBzip2 } from '../packed.ts'
@@ -123,7 +123,9 @@ export function isMembership(file: string): boolean {
   const output = text
     .replace(/^[>\s]{0,20}Operation \S+ for .*/gm, '')
     .replace(/\b(?:pcs|crm) (?:status|resource debug-\w+|stonith (?:history|status))\b.*/g, '')
-  return (part ? !looksLikeCibOrText(output) : looksLikeMembership(text) && !isCib(file)) && !/^\s*totem\s*\{/m.test(text)
+  return (
+    (part ? !looksLikeCibOrText(output) : looksLikeMembership(text) && !isCib(file)) && !/^\s*totem\s*\{/m.test(text)
+  )
 }
 
 /** Whether a text has the output of corosync-quorumtool, `pvecm status` or corosync-cfgtool. */

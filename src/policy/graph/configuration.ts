@@ -1,7 +1,7 @@
 import { type Action, promoted } from '../../../gen/policy/state.ts'
 import { type About, nobody } from '../../../gen/policy/values.ts'
+import { readBoolean, readMs, readRole } from '../../formats/cib/data-types.ts'
 import { readInstant } from '../../formats/cib/dates.ts'
-import { readMs, readRole, readBoolean } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import type { Decision } from '../decide.ts'
 import { resolvedChildren } from '../document.ts'

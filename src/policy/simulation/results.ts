@@ -1,7 +1,7 @@
 import { plus } from '../../../gen/policy/scores.ts'
 import type { Work_ } from '../../../gen/policy/state.ts'
-import { digestOf } from '../../formats/cib/digest.ts'
 import { readNumber, readScore } from '../../formats/cib/data-types.ts'
+import { digestOf } from '../../formats/cib/digest.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { ocf } from '../exit-codes.ts'
 import { type Attributes, featureSet } from '../graph/attributes.ts'

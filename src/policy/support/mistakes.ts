@@ -1,4 +1,4 @@
-import { readRole, readBoolean } from '../../formats/cib/data-types.ts'
+import { readBoolean, readRole } from '../../formats/cib/data-types.ts'
 import { within } from '../../formats/cib/xml.ts'
 import type { Document } from '../document.ts'
 import { descendants, differs, type Limitation, unsafe } from './limitation.ts'

@@ -1,4 +1,4 @@
-import { readMs, readNumber, readBoolean } from '../../formats/cib/data-types.ts'
+import { readBoolean, readMs, readNumber } from '../../formats/cib/data-types.ts'
 import { within } from '../../formats/cib/xml.ts'
 import { isTrue } from '../blocks.ts'
 import type { Document } from '../document.ts'

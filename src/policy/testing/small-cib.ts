@@ -11,6 +11,8 @@ export interface Parts {
   /** The XML inside each `node_state` element (history and attributes), by node. */
   readonly states?: Readonly<Record<string, string>>
   readonly lost?: readonly string[]
+  /** Further nodes, which are members but whose controllers have not joined yet. */
+  readonly joining?: readonly string[]
   readonly quorate?: boolean
 }
 
@@ -23,30 +25,33 @@ export const runs = (id: string, more = '', type = 'Dummy') =>
 <lrm_rsc_op id="${id}_last_0" operation="start" call-id="5" rc-code="0" op-status="0" interval="0"
  transition-key="1:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>${more}</lrm_resource></lrm_resources></lrm>`
 
-/** The decision about a cluster of two nodes, a and b, without fencing unless the options say otherwise. */
-export function decided({
+/** The CIB of a cluster of two nodes, a and b, without fencing unless the options say otherwise. */
+export function smallCib({
   resources,
   constraints = '',
   options = {},
   nodes = {},
   states = {},
   lost = [],
+  joining = [],
   quorate = true,
-}: Parts): Decision {
+}: Parts): string {
   const pairs = Object.entries({ 'stonith-enabled': 'false', ...options })
   const set = pairs.map(([name, value]) => `<nvpair id="o-${name}" name="${name}" value="${value}"/>`).join('')
   const state = (node: string) => {
     const there = lost.includes(node) ? 'in_ccm="false" crmd="offline"' : 'in_ccm="true" crmd="online"'
-    return `<node_state id="${node}" uname="${node}" ${there} join="member" expected="member">${states[node] ?? ''}</node_state>`
+    const join = joining.includes(node) ? 'pending' : 'member'
+    return `<node_state id="${node}" uname="${node}" ${there} join="${join}" expected="${join}">${states[node] ?? ''}</node_state>`
   }
-  const { root, diagnostics } = readCib(
-    `<cib have-quorum="${Number(quorate)}"><configuration>
+  return `<cib have-quorum="${Number(quorate)}"><configuration>
 <crm_config><cluster_property_set id="o">${set}</cluster_property_set></crm_config>
-<nodes>${['a', 'b'].map(id => `<node id="${id}" uname="${id}">${nodes[id] ?? ''}</node>`).join('')}</nodes>
+<nodes>${['a', 'b', ...joining].map(id => `<node id="${id}" uname="${id}">${nodes[id] ?? ''}</node>`).join('')}</nodes>
 <resources>${resources}</resources><constraints>${constraints}</constraints></configuration>
-<status>${[...new Set(['a', 'b', ...Object.keys(states)])].map(state).join('')}</status></cib>`,
-    'cib.xml',
-  )
+<status>${[...new Set(['a', 'b', ...joining, ...Object.keys(states)])].map(state).join('')}</status></cib>`
+}
+
+export function decided(parts: Parts): Decision {
+  const { root, diagnostics } = readCib(smallCib(parts), 'cib.xml')
   if (!root) throw new Error(diagnostics.map(one => one.message).join('; '))
   return decide(root, 1_700_000_000)
 }

@@ -3,8 +3,8 @@ import { ended, untouched } from '../../../gen/cluster/outcomes.ts'
 import { present } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { rec } from '../../core/value.ts'
+import { fencingCause, resultText } from './log-texts.ts'
 import { cib, clusterIn, job, trial } from './testing/cib.ts'
-import { resultText, fencingCause } from './log-texts.ts'
 
 const watch = { interval: 1_000 }
 test.each([

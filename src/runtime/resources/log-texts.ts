@@ -1,6 +1,6 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
-import { codes, type ActionResult, statuses, undegraded } from './agents/operation.ts'
+import { type ActionResult, codes, statuses, undegraded } from './agents/operation.ts'
 
 /** The log line for a finished action. Undefined for a recurring monitor that had the expected result or was cancelled. */
 export function resultText(job: Job, { status, code: exit, reason }: ActionResult): string | undefined {

@@ -1,5 +1,5 @@
-import { digestOf } from '../digest.ts'
 import { readMs, readRole } from '../data-types.ts'
+import { digestOf } from '../digest.ts'
 import { within } from '../xml.ts'
 import { remotesOf } from './assume.ts'
 import { type Draft, top } from './draft.ts'

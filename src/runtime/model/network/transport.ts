@@ -31,7 +31,8 @@ export const maxMessageBytes: Readonly<Record<Protocol, number>> = { udp: 65_507
 
 /** Selects the protocol. UDP loses messages, so it is the default only for models with loss, bounded delay or views. */
 export function protocolOf(world: TWorld, wanted?: Protocol): Protocol {
-  if (wanted !== undefined && !Object.hasOwn(maxMessageBytes, wanted)) throw new SetupError(`unknown transport ${wanted}`)
+  if (wanted !== undefined && !Object.hasOwn(maxMessageBytes, wanted))
+    throw new SetupError(`unknown transport ${wanted}`)
   if (world.transport !== 'stream') return wanted ?? (world.lossy > 0 || world.delay || world.views ? 'udp' : 'tcp')
   if (wanted === 'udp') throw new SetupError('`links stream` requires ordered delivery, which UDP does not provide')
   return 'tcp'

@@ -1,5 +1,5 @@
 import type { Clock } from '../../host/clock.ts'
-import { codes, type ActionResult, statuses } from './operation.ts'
+import { type ActionResult, codes, statuses } from './operation.ts'
 import type { AgentSystem, RunControl } from './program.ts'
 import { realAgents } from './system.ts'
 
@@ -24,7 +24,10 @@ export interface ActionRequest {
 
 interface ActionQueue {
   /** Runs `work` after all earlier actions in the same queue. Never rejects. */
-  readonly enqueue: (request: ActionRequest, work: (control: RunControl) => Promise<ActionResult>) => Promise<ActionResult>
+  readonly enqueue: (
+    request: ActionRequest,
+    work: (control: RunControl) => Promise<ActionResult>,
+  ) => Promise<ActionResult>
   /** Cancels all actions, and resolves when all have reported a result. */
   readonly close: () => Promise<void>
 }
@@ -32,14 +35,21 @@ interface ActionQueue {
 /** Whether a task cancels the recurring monitors of its resource instead of waiting for them. */
 export const cancelsMonitors = (task: string) => task === 'stop' || task === 'demote'
 
-export const cancelled: ActionResult = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
+export const cancelled: ActionResult = {
+  status: statuses.cancelled,
+  code: codes.generic,
+  reason: 'cancelled before it began',
+}
 
 /** Runs the actions of each resource one at a time, in order. */
 export function createActionQueue(system: AgentSystem = realAgents): ActionQueue {
   const waiting = new Map<string, readonly QueuedAction[]>()
   let closed = false
 
-  function enqueue(request: ActionRequest, work: (control: RunControl) => Promise<ActionResult>): Promise<ActionResult> {
+  function enqueue(
+    request: ActionRequest,
+    work: (control: RunControl) => Promise<ActionResult>,
+  ): Promise<ActionResult> {
     if (closed) return Promise.resolve(cancelled)
     const { resource, queue = resource, task, interval, timeout } = request
     const before = waiting.get(queue) ?? []

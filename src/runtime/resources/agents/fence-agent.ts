@@ -1,9 +1,9 @@
 import { readMs, readNumber } from '../../../formats/cib/data-types.ts'
-import { resultOf } from './results.ts'
 import { fenceInput, type Target } from './fence-input.ts'
-import { codes, type ActionResult } from './operation.ts'
+import { type ActionResult, codes } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import { type RunControl, type Outcome, pause, runProgram } from './program.ts'
+import { type Outcome, pause, type RunControl, runProgram } from './program.ts'
+import { resultOf } from './results.ts'
 import { shippedAgent } from './shipped.ts'
 
 export interface FenceAgent {
@@ -38,7 +38,11 @@ const defaultAttempts = 2
 const retryDelayMs = 1_000
 
 /** Runs a fence agent. After a failure it retries, up to `pcmk_…_retries` attempts, while over 30% of the timeout is left. */
-export async function runFenceAgent(agent: FenceAgent, request: FenceAction, control: RunControl): Promise<ActionResult> {
+export async function runFenceAgent(
+  agent: FenceAgent,
+  request: FenceAction,
+  control: RunControl,
+): Promise<ActionResult> {
   const { action, parameters, target, argument } = request
   const timeout = readMs(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? request.timeout
   const attempts = readNumber(parameters.get(`pcmk_${action}_retries`) ?? '') ?? defaultAttempts

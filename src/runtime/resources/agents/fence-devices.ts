@@ -1,11 +1,11 @@
 import { readMs } from '../../../formats/cib/data-types.ts'
-import { notInstalled, unimplemented } from './results.ts'
 import { type FenceAgent, fenceResult, findFenceAgent, runFenceAgent } from './fence-agent.ts'
 import { fenceInput, plugOf, valueFor } from './fence-input.ts'
 import { type FenceTraits, readFenceTraits } from './fence-traits.ts'
-import { codes, type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
+import { type ActionResult, codes, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import { type RunControl, pause, runProgram } from './program.ts'
+import { pause, type RunControl, runProgram } from './program.ts'
+import { notInstalled, unimplemented } from './results.ts'
 
 interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */

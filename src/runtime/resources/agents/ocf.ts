@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { notInstalled, reasonPrefix, resultOf } from './results.ts'
-import { codes, type ActionResult, type Operation, undegraded } from './operation.ts'
+import { type ActionResult, codes, type Operation, undegraded } from './operation.ts'
 import type { AgentPaths, Found } from './paths.ts'
 import { ownIdentity } from './process-identity.ts'
 import { type RunControl, runProgram } from './program.ts'
+import { notInstalled, reasonPrefix, resultOf } from './results.ts'
 import { mainProgram, shippedAgent } from './shipped.ts'
 
 /** The OCF_ROOT from which agents load their shell library, unless their own root has `lib/heartbeat`. */

@@ -1,4 +1,4 @@
-import { codes, type ActionResult, statuses } from './operation.ts'
+import { type ActionResult, codes, statuses } from './operation.ts'
 import type { Outcome } from './program.ts'
 
 const actionsWithOutput = ['meta-data', 'validate-all', 'list']
@@ -13,7 +13,12 @@ export function unimplemented(standard: string, task: string): ActionResult {
 }
 
 /** Converts the outcome of an agent's process to the result of its action. `mapped` translates an exit code to an OCF code. */
-export function resultOf(outcome: Outcome, task: string, timeout: number, mapped: (code: number) => number): ActionResult {
+export function resultOf(
+  outcome: Outcome,
+  task: string,
+  timeout: number,
+  mapped: (code: number) => number,
+): ActionResult {
   const { generic } = codes
   switch (outcome.kind) {
     case 'exited': {

@@ -1,12 +1,12 @@
 import { concealing } from '../../../formats/cib/secrets.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
-import { notInstalled, printable, reasonPrefix } from './results.ts'
 import { fenceDevices } from './fence-devices.ts'
 import { type Agent, whyMissing } from './missing.ts'
 import { runOcf } from './ocf.ts'
 import { type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import type { AgentSystem, RunControl } from './program.ts'
+import { notInstalled, printable, reasonPrefix } from './results.ts'
 import { runLsb, runService } from './services.ts'
 import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
@@ -91,7 +91,11 @@ export function createExecutor(options: ExecutorOptions): Executor {
   }
 
   /** Queues an action, and logs the agent's standard error if it fails. */
-  async function enqueue(request: ActionRequest, parameters: Operation['parameters'], work: Work): Promise<ActionResult> {
+  async function enqueue(
+    request: ActionRequest,
+    parameters: Operation['parameters'],
+    work: Work,
+  ): Promise<ActionResult> {
     const { resource, task, timeout } = request
     const warn = (line: string) => options.log(`${resource} ${task}: ${line}`)
     let stderr = ''

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { notInstalled, resultOf } from './results.ts'
-import { codes, type ActionResult, type Operation } from './operation.ts'
+import { type ActionResult, codes, type Operation } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import { type RunControl, runProgram } from './program.ts'
+import { notInstalled, resultOf } from './results.ts'
 import { runSystemd } from './systemd.ts'
 
 /** The standard `service` uses the init script of that name if there is one, and otherwise the systemd unit. */

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { notInstalled, resultOf, unimplemented } from './results.ts'
-import { codes, type ActionResult, type Operation, statuses } from './operation.ts'
+import { type ActionResult, codes, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
-import { type RunControl, type Outcome, pause, runProgram } from './program.ts'
+import { type Outcome, pause, type RunControl, runProgram } from './program.ts'
+import { notInstalled, resultOf, unimplemented } from './results.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */
 const noSuchUnit = 5
@@ -60,7 +60,11 @@ function removed(override: string): boolean {
 }
 
 /** After a start or stop, polls `is-active` until the state is stable, since the unit may fail right after a successful command. */
-async function runUnit({ type, task, timeout }: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
+async function runUnit(
+  { type, task, timeout }: Operation,
+  paths: AgentPaths,
+  control: RunControl,
+): Promise<ActionResult> {
   const call = (verb: string) => systemctl([verb, type], paths, control)
   const ended = (outcome: Outcome) => resultOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
 

@@ -1,5 +1,5 @@
 import { nobody } from '../../../../gen/policy/values.ts'
-import { readMs, readBoolean } from '../../../formats/cib/data-types.ts'
+import { readBoolean, readMs } from '../../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import type { Document } from '../../../policy/document.ts'
 import { textsOf } from '../../../policy/parameters.ts'

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { concealing, isWebhook } from '../../../formats/cib/secrets.ts'
-import { resultOf } from '../agents/results.ts'
 import { type AgentSystem, type RunControl, runProgram } from '../agents/program.ts'
+import { resultOf } from '../agents/results.ts'
 import { systemPath } from '../agents/run.ts'
 import { realAgents } from '../agents/system.ts'
 import { limitConcurrency } from '../concurrency-limit.ts'
