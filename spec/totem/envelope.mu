@@ -1,67 +1,76 @@
-/// Sessions between the nodes of a cluster whose datagrams are sealed (authenticated and encrypted): who is challenged, when a
-/// session is proved, what is admitted. Cryptography is the host's: a datagram comes here as what its tag vouches for.
+/// Replay protection for datagrams that are encrypted and authenticated (*sealed*, as in AEAD interfaces). The machine decides when to
+/// challenge a peer and which datagrams to admit. The host does the cryptography, and passes in the authenticated content of each
+/// datagram: a `Hello` of the handshake, or `Data`.
 ///
-/// A node draws a session number when it starts. Two nodes prove theirs to each other with challenges, and what one sends
-/// to the other is sealed for both sessions: nothing of an earlier life of its receiver is ever admitted, nothing of an
-/// earlier life of its sender once a later one is proved, and no clocks are needed. Within a session a window of counters
-/// refuses what comes twice, and no counter is used twice under one key.
+/// A normal run:
+///
+/// 1. At process start a node draws a random session number.
+/// 2. The first `Outgoing` for a peer sends a `Hello` with a random challenge. The peer answers it and adds its own challenge.
+/// 3. A correct answer proves the peer's session (`SessionProved`). The protocol needs no clocks.
+/// 4. Data is then sealed for both session numbers and a counter. The receiver checks the counter against a sliding window.
+///
+/// Invariants, checked in `Envelope2`, `Envelope2Reboot`, `Envelope2Rekey` and `Envelope3` (totem/models/envelope):
+///
+/// - No datagram is admitted twice (`once`), and no counter is used twice under one key (`counterOnce`).
+/// - No datagram for an earlier incarnation of the receiver is admitted (`ofThisLife`).
+/// - No datagram from an earlier incarnation of the sender is admitted once a later one is proved (`ofItsLatest`, `onwards`).
+/// - Liveness, in `EnvelopeHeals`: both nodes eventually prove their current sessions (`acquainted`).
 
-/// 16 bytes that nobody can guess, one character below U+0100 for each: a session number, or a challenge.
+/// A session number or a challenge: 16 unpredictable bytes, one character below U+0100 for each.
 type Nonce = text
 
-/// What a datagram of data is sealed for: the key by its id, the two nodes, the session of each, and the sender's counter.
+/// The values that a data datagram is bound to: the key id, both nodes, both sessions, and the sender's counter.
 type Sealed = { key: int, sender: Node, receiver: Node, sending: Nonce, receiving: Nonce, counter: int }
 
-/// What the tag of a datagram vouches for. `Data` is of nothing where it does not open between the session that its sender
-/// proved last and ours; `Garbled` has neither the form nor the tag of anything.
+/// The authenticated content of a datagram. `Data` holds None if it does not decrypt under the sender's last proved session and this
+/// node's session. `Garbled` is malformed or has an invalid tag.
 type Content = Hello(receiver: Node, session: Nonce, challenge: Nonce?, answer: Nonce?) | Data(of: Sealed?) | Garbled
 
-/// Why a datagram goes no further. A greeting did all it came for.
+/// The reason why a datagram is not passed up. `Greeting` is no error: the handshake has consumed the datagram.
 type Reason = Greeting | UnknownKey | NotAuthentic | SentAgain | NotOfASession
 
-/// What a drawn number is for: the session of this life, or a challenge for a peer, whose own is answered with it.
+/// The use of a random number: this incarnation's session, or a challenge for a peer. `answer` is the peer's own challenge, if any.
 type Purpose = Session | Challenge(peer: Node, answer: Nonce?)
 
-/// Down: something is to be sealed for a peer. `Seal` says how; until the peer has proved its session nothing does.
+/// Down: the host has data for a peer. `Seal` follows, unless the peer has not proved its session yet.
 signal Outgoing(receiver: Node)
-/// Up: a datagram that says to be of this sender and this key. It is `Admitted` or `Dropped`.
+/// Up: a datagram that claims this sender and key. `Admitted` or `Dropped` follows.
 signal Arrived(sender: Node, key: int, content: Content)
-/// From now on these keys, by id: the first to seal with, all to open with.
+/// Replaces the key ids. The first key encrypts, and all keys decrypt.
 signal Rekey(keys: list<int>)
-/// Out: a number is needed that was never drawn before; it comes as `Drawn`.
+/// Output: asks the host for a fresh random number, which arrives as `Drawn`.
 signal Draw(purpose: Purpose)
 signal Drawn(purpose: Purpose, value: Nonce)
-/// Out: a greeting goes to a peer.
+/// Output: the host must send a `Hello` to a peer.
 signal Greet(key: int, receiver: Node, session: Nonce, challenge: Nonce?, answer: Nonce?)
-/// Out: what is to go out is sealed for this.
+/// Output: the host must seal the outgoing data with these values.
 signal Seal(of: Sealed)
 signal Admitted(of: Sealed)
 signal Dropped(reason: Reason)
 /// Out: a peer proved a session that it had not proved before.
 signal Acquainted(peer: Node, session: Nonce)
 
-/// Which counters of a sender are new: a sliding window (RFC 4303, section 3.4.3). What came so far: `highest`, and of those
-/// below it all that the window still tells, but for the `missing`.
+/// A sliding anti-replay window (RFC 4303, section 3.4.3). `highest` is the highest counter received, and `missing` lists the lower
+/// ones in the window that were not received.
 type Window = { highest: int, missing: list<int> }
 
-/// Nothing came. Counters begin at 1.
+/// The empty window. Counters begin at 1.
 const unused: Window = Window(highest: 0, missing: [])
 
-/// True for a counter that did not come yet; false for one that did, and for one that is `width` or more behind the
-/// highest: of those nobody can tell.
+/// Tests whether a counter is new. A counter that is `width` or more below the highest is refused, since it may be a replay.
 fn admits(window: Window, width: int, counter: int): bool {
   if counter > window.highest { return true }
   return counter > window.highest - width and counter in window.missing
 }
 
-/// The window after a counter that it admits. Fewer than twice `width` are missing: those that `admits` leaves out all the
-/// same go when there are many.
+/// Records an admitted counter. Counters that have left the window are pruned only when `missing` has reached `width` entries, so the
+/// list stays shorter than twice `width`.
 fn after(window: Window, width: int, counter: int): Window {
   let missing = window.missing
   if counter < window.highest {
     return window with { missing: [n for n in missing where n != counter] }
   }
-  // In the order sent, as nearly always.
+  // This is the common case: the datagram arrives in order.
   if counter == window.highest + 1 { return window with { highest: counter } }
   let kept = if size(missing) < width then missing else [n for n in missing where n > counter - width]
   return Window(highest: counter, missing: kept + [max(window.highest, counter - width) + 1 .. counter - 1])
@@ -69,16 +78,16 @@ fn after(window: Window, width: int, counter: int): Window {
 
 machine Sessions {
   config {
-    /// Whom to speak to, beside ourselves; others are not answered.
+    /// The nodes to communicate with. Other senders get no answer.
     peers: set<Node>
     keys: list<int>
-    /// A greeting of our own to one peer goes out no more often.
+    /// The shortest interval between two unsolicited `Hello`s to one peer.
     patience: duration = 50ms
-    /// How far behind the highest counter one may be and still be told from one that was here before.
+    /// The size of the anti-replay window.
     width: int = 1_024
   }
 
-  require config.width >= 1 else "the window must have room for one counter"
+  require config.width >= 1 else "the window must hold at least one counter"
 
   phases Starting, Running
   state {
@@ -86,10 +95,10 @@ machine Sessions {
   }
   state in Running {
     session: Nonce = ""
-    /// By peer: the session that it proved last, and what it has to answer to prove one.
+    /// By peer: the session that it proved last, and the challenge that it must answer to prove one.
     proved: map<Node, Nonce> = {}
     challenges: map<Node, Nonce> = {}
-    /// By peer: the last counter sealed for its session, and those that came from it.
+    /// By peer: the last counter sent in its session, and the window of the counters received from it.
     sent: map<Node, int> = {}
     windows: map<Node, Window> = {}
   }
@@ -99,7 +108,7 @@ machine Sessions {
 
   on start { emit Draw(purpose: Session) }
   on Drawn(purpose, value) in Starting {
-    when purpose is Session else "nobody was challenged yet"
+    when purpose is Session else "no challenge is drawn before the session"
     become Running
     session := value
   }
@@ -119,7 +128,7 @@ machine Sessions {
 
   // ---------------------------------------------------------------- greetings
 
-  /// One that answers, or asks, or both. A challenge stays until it is answered: it is repeated, and no other one is drawn.
+  /// Sends a `Hello` with an answer, a challenge (if `asks`) or both. The same challenge is repeated until it is answered.
   routine greet(peer: Node, answer: Nonce?, asks: bool) {
     when first(keys) is Some(key) else "there is no key to greet with"
     if asks and peer not in challenges {
@@ -130,9 +139,9 @@ machine Sessions {
     }
   }
 
-  /// Nobody can make us send more than we are sent.
+  /// Sends an unsolicited challenge. The rate limit keeps forged datagrams from causing a flood of them.
   routine knock(peer: Node) {
-    when not armed(patience(peer)) else "it was greeted just now"
+    when not armed(patience(peer)) else "the peer was challenged too recently"
     arm patience(peer)
     greet(peer, None, true)
   }
@@ -140,9 +149,9 @@ machine Sessions {
 
   routine acquaint(peer: Node, theirs: Nonce, challenge: Nonce?, answer: Nonce?) {
     if answer is Some(_) and answer == get(challenges, peer) {
-      // It proves one session, and no other one later.
+      // A challenge is used up by its first answer, so it cannot prove another session later.
       challenges := challenges - { peer }
-      // The counters of a session that goes on go on.
+      // The counters are kept if the peer proves the same session again.
       if get(proved, peer) != Some(theirs) {
         proved[peer] := theirs
         sent[peer] := 0
@@ -201,7 +210,7 @@ machine Sessions {
             and of.sending == theirs
             and of.receiving == session => take(of)
           _ => {
-            // Of its next life, perhaps: then it will prove that.
+            // The datagram may come from a new incarnation of the peer, which the challenge lets it prove.
             knock(peer)
             emit Dropped(reason: NotAuthentic)
           }
@@ -210,7 +219,7 @@ machine Sessions {
     }
   }
 
-  /// Only what is authentic moves the window.
+  /// Only an authenticated datagram advances the window.
   routine take(of: Sealed) {
     let window = windows[of.sender]
     if admits(window, config.width, of.counter) {

@@ -1,21 +1,49 @@
-/// Totem single ring (EVS) as corosync 3.1 speaks it: one ring of processors, one order of messages.
+/// The Totem single-ring protocol of corosync 3.1. It agrees on a membership (a *ring*) and delivers multicasts in one total order,
+/// with extended virtual synchrony (EVS). Where corosync differs from the paper (Amir, Moser, Melliar-Smith, Agarwal, Ciarfella: "The
+/// Totem Single-Ring Ordering and Membership Protocol", 1995), this machine follows corosync. The exception is safe delivery (`safe`),
+/// whose flag corosync transmits but ignores.
 ///
-/// Gather agrees on the candidates, Commit carries a token twice around them, Recovery passes on what the old ring still
-/// owes its members, and Operational numbers, sends and delivers. Where the protocol of the papers (Amir, Moser,
-/// Melliar-Smith, Agarwal, Ciarfella: "The Totem Single-Ring Ordering and Membership Protocol", 1995) and corosync
-/// differ, this is corosync; `safe` is the exception, which corosync carries and ignores.
+/// Messages (`totem/evs/messages`). `Token` circulates and grants the right to send, and `Mcast` carries a numbered message. `Join`
+/// proposes a membership, and `CommitToken` confirms it. `MergeDetect` announces a ring to other partitions. `HoldCancel` asks the
+/// representative (the member with the lowest id) to release an idle token. The layer above uses the signals of `totem/types`.
 ///
-/// Left out: the pause timer (a host that was stopped drains its socket; the host's affair), the interface check and the
-/// heartbeat (off by default), `sequence numbers that wrap` (a ring ends long before 2^31 messages), the five seconds of
-/// random delay before a join (`send_join`, 0 by default), and the opposite byte order inside of stored messages. Meant
-/// differently: a multicast of the ring that is being formed is dropped in Commit, where corosync would put it among
-/// those of the old ring; no sender can have sent it. And, but for `answersStaleJoins`, two joins are not answered that
-/// corosync answers, since answering them may livelock (src/docs/check/findings.md): one that tells nothing
-/// new, as its accusations are of another ring, and one that accuses us of what was before our ring.
+/// A normal run:
+///
+/// 1. Gather (`totem/evs/gather`). Each node sends `Join` with its sets `proc` and `failed`, until all candidates send the same sets.
+/// 2. Commit (`totem/evs/commit`). The representative sends a `CommitToken` around the candidates. Each stores the new ring sequence
+///    number and adds the state of its old ring. The second rotation shows all entries to all members.
+/// 3. Recovery (`totem/evs/recovery`). Members of the same old ring retransmit the messages that some of them lack. Each then delivers
+///    the old ring's remaining messages, the transitional configuration and the regular configuration.
+/// 4. Operational (this file and `totem/evs/delivery`). The token holder retransmits requested messages, requests its own missing
+///    ones, and numbers and sends new ones. Every member delivers messages in the order of their numbers.
+/// 5. Token loss, a join or a message from another ring starts Gather again.
+///
+/// Invariants, with their property names and some of the models in totem/models that check them:
+///
+/// - A ring id has one membership, and a node's ring sequence numbers rise, even across crashes: `sameMembers` and `rises`, in `Evs2`,
+///   `Evs2Crash` and `Evs2Split`.
+/// - Members deliver each message at most once and in order. Members that move to the next ring together have delivered the same
+///   messages: `once`, `ordered` and `atomic`, in `Order2`, `OrderSplit` and `Formed3Crash`.
+/// - A message is released only when every member has received it: `releasedByAll`, in all models derived from `RingRules`.
+/// - Connected nodes form one ring soon after the last fault: `formsSoon` and `settles`, in the simulations `Steps` and `Storm`.
+///
+/// The *aru* ("all received up to") is the highest sequence number up to which a node has every message. A *visit* is one receipt of
+/// the token, and the *hop* counts how often the token has been forwarded (corosync's `token_seq`).
+///
+/// Not modelled: the pause timer (a host that was suspended drains its socket itself), the interface check, the heartbeat (off by
+/// default), wrapping sequence numbers (a ring ends long before 2^31 messages), the random delay before a join (`send_join`, 0 by
+/// default), and the opposite byte order inside stored messages.
+///
+/// Deliberate differences from corosync:
+///
+/// - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
+/// - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
+///   (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
+///   but predates its ring.
 
 use totem/types: Ring, Body, Mcasted, Send, SendTogether, Delivered, Moved, Installed, SyncDone, Leave
 
-/// Why Gather was entered, in the order of upstream's numbers.
+/// The reason for entering Gather, in the order of corosync's numbers.
 type Cause =
   | ConsensusTimeout
   | TokenLostInOperational
@@ -33,12 +61,16 @@ type Cause =
   | JoinInRecovery
   | InterfaceUp
 
-/// A request for a multicast that was not received.
+/// A retransmission request for one multicast.
 type Missing = { ring: Ring, seq: int }
-/// What one member brings from its old ring.
+/// One member's entry in the commit token: its old ring, its aru and last delivered message there, and whether it has received all of
+/// that ring's messages.
 type Entry = { oldRing: Ring, aru: int, delivered: int, received: bool }
 
-/// The ring token. `aru` starts at -1, below every sequence number.
+/// The regular token. `seq` is the highest sequence number assigned. `aru` starts at -1, below every sequence number, and `aruBy` is
+/// the member that set it below `seq`. `missing` lists the retransmission requests. `fcc` (flow control count) counts the messages
+/// sent in the last rotation, and `backlog` those still queued. `moreOld` is corosync's `retrans_flg`: a member still has messages of
+/// an old ring to retransmit.
 message Token(
   ring: Ring,
   seq: int,
@@ -50,27 +82,29 @@ message Token(
   backlog: int,
   moreOld: bool
 )
-/// A numbered message. Whoever sends it again sends it unchanged.
+/// A numbered message. A retransmission is identical to the original.
 message Mcast(of: Mcasted)
+/// A proposed membership: the nodes that the sender knows (`proc`), and those among them that it considers failed.
 message Join(proc: set<Node>, failed: set<Node>, ringSeq: int, leaving: bool)
+/// Travels twice around the new ring. `index` counts the members that have added their entry.
 message CommitToken(ring: Ring, hop: int, moreOld: bool, members: list<Node>, entries: list<Entry>, index: int)
 message MergeDetect(ring: Ring)
 message HoldCancel(ring: Ring)
 
-/// What is sent again when nothing newer came: one buffer for both tokens.
+/// The last token that this node forwarded, regular or commit, which it keeps for retransmission.
 type Saved = Nothing | Ringing(token: Token) | Forming(token: CommitToken, next: Node)
 
-/// Out: for logs; corosync logs the same.
+/// Output: the node has entered Gather. corosync logs the same event.
 signal GatherEntered(cause: Cause)
-/// Out: a message got its place in the order of its ring; for monitors, what "send" means.
+/// Output: a message has received its sequence number. Monitors treat this as the send event.
 signal Sequenced(of: Mcasted)
 
-/// The member after this one, around the ring.
+/// Returns the member that follows `n` on the ring.
 fn after(ring: list<Node>, n: Node): Node = first([m for m in ring where m > n]) ?? ring[0]
 
 machine Evs {
   config {
-    /// The nodelist, ourselves included.
+    /// The nodelist, including this node.
     peers: set<Node>
     token: duration = 3s
     tokenRetransmit: duration = 714ms
@@ -78,18 +112,18 @@ machine Evs {
     join: duration = 50ms
     consensus: duration = 3600ms
     merge: duration = 200ms
-    /// Visits of an idle token after which the representative holds it.
+    /// The representative holds an idle token after this many visits (`seqno_unchanged_const`).
     seqnoUnchanged: int = 30
-    /// Messages that one visit may send, retransmissions included, and that one rotation may.
+    /// The most messages per visit (`max_messages`) and per rotation (`window_size`), including retransmissions.
     maxMessages: int = 17
     window: int = 50
-    /// Visits in which a message is missing until it is asked for.
+    /// A message is requested once it has been missing for this many visits (`miss_count_const`).
     missCount: int = 5
-    /// Visits in which our own hole keeps the ring from going on until we give up.
+    /// A node leaves the ring once it has kept the token's aru from advancing for more visits than this (`fail_recv_const`).
     failToReceive: int = 2_500
     /// A token with requests on it is not held (`cancel_token_hold_on_retransmit`).
     cancelHoldOnRetransmit: bool = false
-    /// Joins that tell nothing new are answered too. corosync does so, and nodes that do may go on for ever.
+    /// Stale joins are answered too, as in corosync. This can livelock.
     answersStaleJoins: bool = false
     /// Every message is delivered only once every member has it. corosync never does this.
     safe: bool = false
@@ -101,62 +135,65 @@ machine Evs {
   phases Gather, Commit, Recovery, Operational
 
   durable {
-    /// The sequence of the last ring this node took part in. Without it a node that reboots could mint a ring id twice.
+    /// The sequence number of the last ring that this node committed to. It keeps a restarted node from creating a ring id twice.
     stored: int = 0
   }
 
   state {
     ring: Ring = Ring(rep: self, seq: 0)
-    /// The ring last installed and its members; kept until another is installed, through any number of failed attempts.
+    /// The last installed ring. It and `members` are kept through any number of interrupted membership changes.
     oldRing: Ring = Ring(rep: self, seq: 0)
     oldSaved: bool = false
     members: set<Node> = {}
-    /// The highest ring sequence heard of.
+    /// The highest ring sequence number that this node has seen.
     heardSeq: int = 0
+    /// The nodes considered for the next ring, and those among them that are considered failed.
     proc: set<Node> = {}
     failed: set<Node> = {}
 
-    /// Messages of the installed ring that are not yet released; all up to `aru` are there or were, `high` is the last.
+    /// The installed ring's messages that are not yet released. All up to `aru` were received, and `high` is the highest received.
     store: map<int, Mcasted> = {}
     aru: int = 0
     high: int = 0
     delivered: int = 0
     released: int = 0
-    /// What waits for the token: from services while a ring is synchronised, and from everybody else.
+    /// Messages that wait for the token: `urgent` holds those of service synchronisation, and `queue` all others.
     urgent: list<Body> = []
     queue: list<Body> = []
-    /// The services are not done with the ring: only what they say is sent.
+    /// The services are still synchronising on this ring, so only `urgent` is sent.
     waiting: bool = true
     /// How many messages this node has sent, whatever the ring.
     sentEver: int = 0
 
-    /// The hop of the last token taken, and the aru that it had.
+    /// The hop and the aru of the last accepted token, and the sequence number of the last received one.
     myHop: int = -1
     lastAru: int = 0
     lastSeq: int = 0
-    /// Visits in a row that brought nothing new, as far as anybody asks; and the belief that the token is held.
+    /// Counts consecutive visits without a new message, up to just above the threshold. `held`: the token is presumed to be held.
     unchanged: int = 0
     held: bool = false
     saved: Saved = Nothing
-    /// What of the token's counts is ours: messages sent in the last rotation, and what waited then.
+    /// This node's contributions to the token's `fcc` and `backlog` at its last visit.
     sentLast: int = 0
     waitedLast: int = 0
-    /// Visits in a row in which somebody's hole held the ring up.
+    /// Counts consecutive visits in which a member's missing message kept the token's aru from advancing.
     stuck: int = 0
     gaveUp: bool = false
-    /// By sequence, how often a message was found missing.
+    /// Counts, for each sequence number, the visits at which the message was missing.
     missed: map<int, int> = {}
-    /// All members of the installed ring have everything up to here.
+    /// All members of the installed ring have every message up to this sequence number.
     safeUpTo: int = 0
   }
   state in Gather {
+    /// The nodes whose join had the same `proc` and `failed` as this node.
     consensus: set<Node> = {}
   }
+  // The members of the ring being formed or installed, in the order in which the token visits them.
   state in Commit, Recovery, Operational {
     joining: list<Node> = []
   }
   state in Commit, Recovery {
-    /// What the old ring came to, as it was when this node left it.
+    /// The values of `aru` and `high` when this node left the old ring.
     oldAru: int = 0
     oldHigh: int = 0
     received: bool = true
@@ -164,12 +201,14 @@ machine Evs {
   state in Recovery {
     entries: list<Entry> = []
     originated: bool = false
-    /// The new ring's messages, in the place of `store`, and what is still to be passed on of the old ring's.
+    /// The new ring's messages, which Recovery keeps apart from `store`, and the old ring's messages that are still to be
+    /// retransmitted.
     fresh: map<int, Mcasted> = {}
     owed: list<Body> = []
-    /// We said that there is more to be passed on.
+    /// This node has set the token's `moreOld`.
     flagged: bool = false
-    /// Visits in a row without more old messages, what the ring had come to then, and visits since all have that.
+    /// Count the consecutive visits without `moreOld`, the token's `seq` at the second of them, and the later visits at which the
+    /// token's aru has reached that number.
     quiet: 0..3 = 0
     installSeq: int = 0
     rotations: 0..2 = 0
@@ -182,12 +221,13 @@ machine Evs {
   timer consensusLost = config.consensus
   timer mergeCheck = config.merge
 
-  /// Who would be on the next ring.
+  /// Returns the members that the next ring would have.
   fn candidates(): set<Node> = proc - failed
   fn isRep(): bool = ring.rep == self
   fn here(seq: int): bool = if phase == Recovery then seq in fresh else seq in store
 
-  /// The ring sequence goes on from what the disk says, plus one, so that a reboot never meets its own old ring.
+  /// The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
+  /// one.
   on start {
     ring := Ring(rep: self, seq: stored + 1)
     heardSeq := stored + 1
@@ -200,39 +240,39 @@ machine Evs {
     noteIdle(token.seq)
     when token.ring == ring else "a token of another ring"
     when token.hop > myHop else "a token seen before"
-    // Nobody can be so far ahead: the token of a stranger. corosync asserts the same.
-    when token.seq - aru < 16_384 else "a sequence that cannot be"
+    // No member can be this far ahead, so the token is not genuine. corosync asserts the same bound.
+    when token.seq - aru < 16_384 else "the token's sequence number is too far ahead"
     let before = lastAru
     lastAru := token.aru
-    // Only now: corosync does this before the checks, where a token that comes a second time counts as a second rotation.
-    // In Recovery the token counts the messages of another ring than the one that is delivered and released.
+    // Only an accepted token releases messages. corosync releases before the checks, so a duplicate counts as a second rotation. In
+    // Recovery the token's numbers belong to the new ring, while `store` still holds the old ring's messages.
     if phase == Operational {
       safeUpTo := max(safeUpTo, min(before, token.aru))
       release(min(token.aru, before))
     }
-    let waits = if phase == Recovery then size(owed) else if waiting then size(urgent) else size(queue)
+    let queued = if phase == Recovery then size(owed) else if waiting then size(urgent) else size(queue)
     var t = token
-    var allowed = mayTransmit(token, waits)
-    // Messages that others miss, then what we miss, then our own.
-    let again = [m.seq for m in token.missing where m.ring == ring and here(m.seq)]
-    let resent = take(again, allowed)
+    var allowed = mayTransmit(token, queued)
+    // The node first retransmits requested messages, then adds its own requests, and then sends new messages.
+    let requested = [m.seq for m in token.missing where m.ring == ring and here(m.seq)]
+    let resent = take(requested, allowed)
     for seq in resent { sendAgain(seq) }
     allowed := allowed - size(resent)
     let others = [m for m in t.missing where not (m.ring == ring and m.seq in toSet(resent))]
     let asked = askFor(others, t.seq)
     t := t with { missing: asked }
     if config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0) { held := false }
-    // A slow receiver must not fall out of the others' buffers.
+    // Sending pauses before the unreleased messages would overflow a slow member's receive buffer.
     if released + 16_384 - allowed - config.window < t.seq { allowed := 0 }
     let sent = sendNew(t.seq, allowed)
     let total = size(resent) + sent
     t := t with {
       seq: t.seq + sent,
       fcc: max(t.fcc + total - sentLast, 0),
-      backlog: max(t.backlog + waits - waitedLast, 0)
+      backlog: max(t.backlog + queued - waitedLast, 0)
     }
     sentLast := total
-    waitedLast := waits
+    waitedLast := queued
     if aru < t.aru or t.aruBy == Some(self) or t.aruBy == None {
       t := t with { aru: aru, aruBy: if aru == t.seq then None else Some(self) }
     }
@@ -240,7 +280,7 @@ machine Evs {
     if stuck > config.failToReceive and t.aruBy == Some(self) {
       gaveUp := true
       failed := failed + { self }
-      // corosync does not, and takes the aru of the ring that is being formed for that of the old one.
+      // corosync omits this, and then mistakes the aru of the ring being formed for that of the old ring.
       if phase == Recovery { restoreOld() }
       enterGather(FailedToReceive)
     } else {
@@ -258,7 +298,7 @@ machine Evs {
   }
   ignore Token in Gather, Commit because "tokens are discarded until recovery begins"
 
-  /// Before the checks, as upstream has it: strangers and duplicates count too.
+  /// Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
   routine noteIdle(seq: int) {
     if seq == lastSeq {
       unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)
@@ -272,19 +312,19 @@ machine Evs {
     held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged
   }
 
-  /// Flow control: a share of the window, and of the backlog of all.
-  fn mayTransmit(token: Token, waits: int): int {
+  /// Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
+  fn mayTransmit(token: Token, queued: int): int {
     let most = max(min(config.maxMessages, config.window - token.fcc), 0)
-    let all = token.backlog + waits - waitedLast
+    let all = token.backlog + queued - waitedLast
     if all <= 0 { return most }
     let share = config.window * waitedLast div all
     return if share > 0 then min(most, share) else most
   }
 
-  /// What every member has said twice that it has is not asked for any more.
+  /// Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
   routine release(upTo: int) {
     let edge = min(upTo, delivered)
-    when edge > released else "nothing new is everybody's"
+    when edge > released else "no further message has reached all members"
     store := { seq: m for seq, m in store where seq > edge }
     released := edge
   }
@@ -294,7 +334,7 @@ machine Evs {
     send Mcast(of: m) to config.peers
   }
 
-  /// The token's requests, with ours behind them. A message that is only late is not asked for at once.
+  /// Appends this node's retransmission requests to the token's. It waits `missCount` visits, since a message may only be late.
   routine askFor(missing: list<Missing>, last: int): list<Missing> {
     var asked = missing
     for seq in [s for s in aru + 1 .. last where not here(s)] {
@@ -308,7 +348,7 @@ machine Evs {
     return asked
   }
 
-  /// Numbers what waits and sends it; how many.
+  /// Numbers and sends up to `allowed` queued messages, and returns their count.
   routine sendNew(last: int, allowed: int): int {
     let bodies = take(if phase == Recovery then owed else if waiting then urgent else queue, allowed)
     let count = size(bodies)
@@ -328,7 +368,7 @@ machine Evs {
     } else {
       queue := drop(queue, count)
     }
-    // Ours are there; what is asked for is asked of the token's count, not of what arrived.
+    // The node has stored its own messages. Requests for missing ones go up to the token's `seq`, not to `high`.
     if count > 0 { high := seq }
     updateAru()
     return count
@@ -341,7 +381,7 @@ machine Evs {
     missed := { seq: n for seq, n in missed where seq > at }
   }
 
-  /// A ring is installed when the token has come by often enough that everybody knows there is nothing left to recover.
+  /// Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
   routine countRotation(token: Token): Token {
     var t = token
     if owed != [] {
@@ -354,7 +394,7 @@ machine Evs {
       flagged := false
     }
     let times = if t.moreOld then 0 else min(quiet + 1, 3)
-    // The third visit is the one from which on all later ones count.
+    // After two visits without `moreOld`, the token's `seq` covers every retransmitted message of the old rings.
     if times == 2 { installSeq := t.seq }
     quiet := times
     if quiet >= 2 and installSeq <= aru { received := true }
@@ -372,7 +412,7 @@ machine Evs {
   }
 
   on holdToken in Operational, Recovery { sendSaved() }
-  ignore holdToken in Gather, Commit because "the token it held is gone"
+  ignore holdToken in Gather, Commit because "the held token belongs to an abandoned ring"
 
   on resend in Commit, Recovery, Operational {
     sendSaved()
@@ -381,7 +421,7 @@ machine Evs {
   ignore resend in Gather because "it is cancelled on the way into Gather"
 
   on HoldCancel(ring: theirs) in Commit, Recovery, Operational {
-    when theirs == ring else "of another ring"
+    when theirs == ring else "it belongs to another ring"
     unchanged := 0
     if isRep() {
       cancel holdToken
@@ -389,11 +429,9 @@ machine Evs {
     }
   }
   on HoldCancel(ring: theirs) in Gather {
-    when theirs == ring else "of another ring"
+    when theirs == ring else "it belongs to another ring"
     unchanged := 0
   }
-
-  // ---------------------------------------------------------------- messages
 
   on Mcast(of) in Operational {
     if of.ring != ring {
@@ -406,17 +444,17 @@ machine Evs {
   }
   on Mcast(of) in Gather {
     if of.ring != ring {
-      when of.from not in proc else "a candidate already"
+      when of.from not in proc else "the sender is already a candidate"
       proc := proc + { of.from }
       enterGather(ForeignInGather)
     } else {
       keep(of)
     }
   }
-  /// While recovering, what is passed on of the old ring comes in messages of the new one.
+  /// In Recovery, messages of the old ring arrive encapsulated in messages of the new ring.
   on Mcast(of) in Recovery {
-    when of.ring == ring else "of another ring"
-    when of.body is Old(_) else "nobody sends messages of its own before the ring is installed"
+    when of.ring == ring else "it belongs to another ring"
+    when of.body is Old(_) else "only messages of old rings are sent during recovery"
     if of.seq <= 16_384 and of.seq not in fresh {
       fresh[of.seq] := of
       high := max(high, of.seq)
@@ -433,7 +471,7 @@ machine Evs {
     updateAru()
   }
 
-  /// Up to the first hole, or the first that has to be safe and is not.
+  /// Delivers messages in order, up to the first gap or the first safe message that some member may still lack.
   routine deliver() {
     while delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo) limit 20_000 {
       delivered := delivered + 1
@@ -442,7 +480,7 @@ machine Evs {
   }
 
   routine handUp(m: Mcasted) {
-    when not m.body is Old(_) else "it was for those of another old ring"
+    when not m.body is Old(_) else "an encapsulated message of an old ring is not delivered"
     emit Delivered(of: m)
   }
 
@@ -451,26 +489,24 @@ machine Evs {
     wake()
   }
   on SendTogether(before, alone, both, urgent: first) {
-    let line = if first then urgent else queue
-    let next = if last(line) == Some(before) then append(take(line, size(line) - 1), both) else append(line, alone)
+    let pending = if first then urgent else queue
+    let next = if last(pending) == Some(before) then append(take(pending, size(pending) - 1), both) else append(pending, alone)
     if first { urgent := next } else { queue := next }
     wake()
   }
-  /// The services are done with the ring: everybody's messages go on.
+  /// The services have synchronised on this ring, so the ordinary queue is sent again.
   on SyncDone(ring: done) {
-    when done == ring else "the services of an earlier ring"
+    when done == ring else "the synchronisation belongs to an earlier ring"
     waiting := false
     if queue != [] { wake() }
   }
 
-  /// Who has something to send does not wait until the representative lets go of the token; in no phase, as upstream has it.
+  /// Asks the representative to release a held token, because this node has a message to send. As in corosync, it runs in any phase.
   routine wake() {
-    when held else "the token comes by itself"
+    when held else "the token is not held"
     held := false
     send HoldCancel(ring: ring) to config.peers
   }
-
-  // ---------------------------------------------------------------- the token is lost
 
   on tokenLost in Operational { enterGather(TokenLostInOperational) }
   on tokenLost in Gather {
@@ -483,37 +519,33 @@ machine Evs {
     enterGather(TokenLostInRecovery)
   }
 
-  /// A recovery that failed never was, but for the ring's number.
+  /// Restores the old ring's counters after an interrupted recovery. The node keeps the new ring id.
   routine restoreOld() {
     aru := oldAru
     high := oldHigh
     missed := {}
   }
 
-  // ---------------------------------------------------------------- merging
-
   on mergeCheck in Operational {
-    when isRep() else "the representative speaks for the ring"
+    when isRep() else "only the representative announces the ring"
     send MergeDetect(ring: ring) to config.peers
   }
   ignore mergeCheck in Gather, Commit, Recovery because "only an installed ring looks for others"
 
   on MergeDetect(ring: theirs) from peer in Operational {
-    when theirs != ring else "our own ring"
+    when theirs != ring else "it announces this node's own ring"
     proc := proc + { peer }
     enterGather(MergeInOperational)
   }
   on MergeDetect(ring: theirs) from peer in Gather {
-    when theirs != ring else "our own ring"
-    when peer not in proc else "a candidate already"
+    when theirs != ring else "it announces this node's own ring"
+    when peer not in proc else "the sender is already a candidate"
     proc := proc + { peer }
     enterGather(MergeInGather)
   }
   ignore MergeDetect in Commit, Recovery because "the ring being formed comes first"
 
-  // ---------------------------------------------------------------- gather: agree on the candidates
-
-  /// Every way into Gather comes through here. It keeps proc and failed: only an installed ring clears them.
+  /// Every transition to Gather calls this routine. It keeps `proc` and `failed`, which are reset when a ring is installed.
   routine enterGather(cause: Cause) {
     become Gather
     proc := proc + { self }
@@ -528,7 +560,7 @@ machine Evs {
     emit GatherEntered(cause)
   }
 
-  /// To the whole nodelist, ourselves included: a lone node lives on its own join.
+  /// Sends the join to the whole nodelist, including this node: a lone node reaches consensus by receiving its own join.
   routine sendJoin() {
     send Join(proc: proc, failed: failed, ringSeq: ring.seq, leaving: false) to config.peers
   }
@@ -542,7 +574,7 @@ machine Evs {
   on consensusLost in Gather { consensusExpired() }
   ignore consensusLost in Commit, Recovery, Operational because "it is cancelled on the way out of Gather"
 
-  /// Who did not agree in time has failed. If all did, the representative's commit token never came.
+  /// Marks the nodes that did not agree in time as failed. If all agreed, the representative's commit token has not arrived.
   routine consensusExpired() {
     if candidates() subset consensus {
       consensus := { self }
@@ -555,8 +587,8 @@ machine Evs {
 
   on Join(proc: theirs, failed: accused, ringSeq, leaving) from peer in Operational {
     heardSeq := max(heardSeq, ringSeq)
-    when self not in accused else "it believes that we failed"
-    when peer not in members or ringSeq >= ring.seq else "older than our ring"
+    when self not in accused else "the join lists this node as failed"
+    when peer not in members or ringSeq >= ring.seq else "the join is older than this node's ring"
     processJoin(peer, theirs, accused, ringSeq, leaving)
     if phase == Operational { enterGather(JoinInOperational) }
   }
@@ -566,42 +598,43 @@ machine Evs {
   }
   on Join(proc: theirs, failed: accused, ringSeq, leaving) from peer in Commit {
     heardSeq := max(heardSeq, ringSeq)
-    when peer in joining and ringSeq >= ring.seq else "not of the ring that is being formed"
+    when peer in joining and ringSeq >= ring.seq else "the join is stale or its sender is not in the ring being formed"
     processJoin(peer, theirs, accused, ringSeq, leaving)
     enterGather(JoinInCommit)
   }
   on Join(proc: theirs, failed: accused, ringSeq, leaving) from peer in Recovery {
     heardSeq := max(heardSeq, ringSeq)
-    when peer in joining and ringSeq >= ring.seq else "not of the ring that is being formed"
-    // Before anything else: a commit that comes of it is to speak of the old ring, not of the one that was being formed.
+    when peer in joining and ringSeq >= ring.seq else "the join is stale or its sender is not in the ring being formed"
+    // This comes first: if the join leads to Commit, the node's entry must describe the old ring, not the interrupted one.
     restoreOld()
     processJoin(peer, theirs, accused, ringSeq, leaving)
     enterGather(JoinInRecovery)
   }
 
-  /// Agreement, news, or neither. May end in Commit; a caller in Commit or Recovery goes to Gather all the same.
+  /// Records that the sender agrees, or merges its sets into this node's, or ignores the join. The routine may enter Commit, but a
+  /// caller in Commit or Recovery enters Gather afterwards regardless.
   routine processJoin(peer: Node, theirs: set<Node>, accused: set<Node>, ringSeq: int, leaving: bool) {
     if theirs == proc and accused == failed {
       if not leaving { consensus := consensus + { peer } }
       when candidates() subset consensus else "others have yet to agree"
       if gaveUp {
-        // Who failed to receive is alone for a while, and merges again.
+        // A node that failed to receive forms a ring of its own, and merges later.
         proc := { self }
         failed := {}
         startCommit()
       } else {
-        when candidates() != {} else "nobody is left"
+        when candidates() != {} else "no candidate is left"
         when self == min(candidates()) else "the lowest candidate starts the ring"
         startCommit()
       }
     } else {
-      when not (theirs subset proc and accused subset failed) else "it knows less than we do"
+      when not (theirs subset proc and accused subset failed) else "the join adds nothing to this node's sets"
       when peer not in failed else "it has failed"
-      // Who accuses us and has not heard of our ring yet spoke before it: to accuse it in turn would begin all of that again.
-      let knowsOurs = self not in accused or ringSeq >= ring.seq
-      when knowsOurs or config.answersStaleJoins else "it accuses us of what was before our ring"
+      // A join that lists this node as failed but predates its ring is stale. Marking the sender as failed would repeat the old split.
+      let isCurrent = self not in accused or ringSeq >= ring.seq
+      when isCurrent or config.answersStaleJoins else "the join lists this node as failed but predates its ring"
       let more = if self in accused then { peer } else if peer in members then accused else {}
-      // An answer to what tells nothing new would be answered in its turn, and no consensus would ever time out.
+      // An answer to a join without news would be answered in turn, and the consensus timeout would never expire.
       let tells = not (theirs subset proc and more subset failed)
       when tells or config.answersStaleJoins else "whom it accuses is no news, as it was not of our ring"
       proc := proc + theirs
@@ -610,14 +643,13 @@ machine Evs {
     }
   }
 
-  // ---------------------------------------------------------------- commit: carry the token twice around
-
   routine startCommit() {
     let next = Ring(rep: self, seq: heardSeq + 4)
     enterCommit(CommitToken(ring: next, hop: 0, moreOld: false, members: toList(candidates()), entries: [], index: 0))
   }
 
-  /// Save the old ring once, fill in what we bring, adopt and store the ring id, pass the token on.
+  /// Saves the old ring's id if it is not saved yet, adds this node's entry, adopts and stores the new ring id, and forwards the
+  /// token.
   routine enterCommit(c: CommitToken) {
     if not oldSaved {
       oldRing := ring
@@ -644,7 +676,7 @@ machine Evs {
     sendSaved()
   }
 
-  /// Of those of one old ring, who has less than another has not received everything.
+  /// Appends an entry. Among members of the same old ring, it clears `received` for each whose aru is below the highest.
   fn withOurs(entries: list<Entry>, mine: Entry): list<Entry> {
     let all = append(entries, mine)
     let most = max([e.aru for e in all where e.oldRing == mine.oldRing])
@@ -652,34 +684,33 @@ machine Evs {
   }
 
   on CommitToken as c in Gather {
-    when { n for n in c.members } == candidates() else "not the members that we agreed on"
+    when { n for n in c.members } == candidates() else "its members differ from the agreed candidates"
     when c.ring.seq > ring.seq else "an old commit token"
-    when c.index == size(c.entries) and c.index < size(c.members) else "not on its first way round"
+    when c.index == size(c.entries) and c.index < size(c.members) else "the commit token is not on its first rotation"
     enterCommit(c)
   }
-  /// The second time around: everybody has filled in its entry. Like upstream it compares the sequence alone, and that is enough:
-  /// a node commits only to a higher sequence than its ring's, and a token is full only when each of its members committed to
-  /// it, so that a full one of this sequence is of this ring, although two representatives may mint one sequence.
+  /// The second rotation, when all entries are present. Like corosync, the handler compares only the ring sequence number. Two
+  /// representatives may choose the same number, but a node commits only to a number above its ring's, and a token is full only after
+  /// all its members have committed to it. A full token with this number therefore belongs to this ring.
   on CommitToken as c in Commit {
-    when c.ring.seq == ring.seq else "of another ring"
-    when c.index == size(c.members) and size(c.entries) == size(c.members) else "not all round yet"
+    when c.ring.seq == ring.seq else "it belongs to another ring"
+    when c.index == size(c.members) and size(c.entries) == size(c.members) else "the commit token has not completed its first rotation"
     enterRecovery(c)
   }
 
-  // ---------------------------------------------------------------- recovery: what the old ring owes
-
-  /// Those of our old ring who come from that very ring, and nothing in between.
+  /// Returns the transitional membership: the members of the new ring that come directly from this node's old ring.
   fn moved(): set<Node> =
     { n for n, e in { joining[i]: entries[i] for i in indices(entries) } where n in members and e.oldRing == oldRing }
 
+  /// If a member of the transitional configuration lacks messages, queues all old messages above the lowest aru for retransmission.
   routine enterRecovery(c: CommitToken) {
     let savedAru = oldAru
     let savedHigh = oldHigh
-    let had = received
+    let hadReceived = received
     become Recovery
     oldAru := savedAru
     oldHigh := savedHigh
-    received := had
+    received := hadReceived
     joining := c.members
     entries := c.entries
     let ours = { n: e for n, e in { joining[i]: entries[i] for i in indices(entries) } where n in moved() }
@@ -699,7 +730,7 @@ machine Evs {
     arm resend
     sendSaved()
   }
-  /// Round twice: the representative sends the first ring token, once. Like upstream it does not ask which ring.
+  /// After the second rotation the representative sends the first regular token, once. Like corosync, it does not check the ring id.
   on CommitToken in Recovery {
     when isRep() and not originated else "only the representative starts the ring token, and once"
     originated := true
@@ -723,12 +754,10 @@ machine Evs {
   }
   ignore CommitToken in Operational because "this ring is installed"
 
-  // ---------------------------------------------------------------- operational
-
-  /// The order of extended virtual synchrony: what is left of the old configuration, the transitional one, what its
-  /// members alone can still deliver, then the new one.
+  /// Installs the ring. Extended virtual synchrony prescribes this order of delivery: the remaining messages of the old regular
+  /// configuration, the transitional configuration, the messages that only its members can deliver, the new regular configuration.
   routine enterOperational() {
-    let came = moved()
+    let transitional = moved()
     let list = joining
     let upTo = aru
     let top = high
@@ -743,17 +772,18 @@ machine Evs {
       }
     }
     store := old
-    // What a companion was told as safe, all members of the old ring have: it is safe here, too.
-    safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in came])
+    // If a transitional member has delivered a safe message, all members of the old ring have it, so it is safe here too.
+    safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])
     deliver()
-    emit Moved(ring, members: came)
+    emit Moved(ring, members: transitional)
     waiting := true
-    // Behind a hole only what companions said. Before it everything: a member that was parted from us may know it as safe.
-    var hole = false
+    // After a gap, only messages from transitional members are delivered. Before it all are, since a member in another partition may
+    // have delivered them as safe.
+    var gap = false
     for s, m in { s: m for s, m in old where s > delivered } {
-      hole := hole or s > delivered + 1
+      gap := gap or s > delivered + 1
       delivered := s
-      if m.from in came or not hole { handUp(m) }
+      if m.from in transitional or not gap { handUp(m) }
     }
     become Operational
     joining := list
@@ -764,7 +794,7 @@ machine Evs {
     oldSaved := false
     gaveUp := false
     emit Installed(ring, members: members)
-    // What was passed on is of no ring any more; the new ring begins behind it.
+    // The encapsulated old messages are dropped. Delivery on the new ring starts after their sequence numbers.
     store := { s: m for s, m in next where s > top }
     aru := upTo
     high := top
@@ -774,6 +804,7 @@ machine Evs {
     lastAru := 0
   }
 
+  /// A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
   on Leave {
     send Join(
       proc: proc - { self },

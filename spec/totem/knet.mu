@@ -1,27 +1,40 @@
-/// The links below a ring, as kronosnet (libknet 1.x) has them on the wire: which are up, which one a message takes, which
-/// message is a duplicate, how large a datagram may be, and which key seals it. Bytes and cryptography are the host's: a frame
-/// comes here once it is opened and its address is checked. Nothing is ever sent again; that is left to Totem.
+/// The links below a ring, compatible on the wire with kronosnet (libknet 1.x). `Links` tracks which links are up, chooses links for
+/// each message and discards duplicates. `PathMtu` finds the largest datagram of each path, and `Rekeying` chooses the key. The host
+/// does the encoding and cryptography: it passes a frame in as a signal (ping, pong, data or probe) after decrypting it and checking
+/// its address. Retransmission is left to Totem.
+///
+/// A normal run: each node pings every peer on every link. After enough pongs the link is up, and the search for its MTU starts.
+/// `Submit` numbers a message, and `Carry` names its paths. The receiver answers `GotData` with `Accepted`, or with `Discarded` for a
+/// duplicate. A link whose pongs stop goes down, and messages take the next one.
+///
+/// Invariants, with their property names and models (totem/models/knet):
+///
+/// - No message is accepted twice, and no new one is discarded: `neverTwice` and `noneLost`, in `KnetLossy`, `KnetWraps` and
+///   `KnetRestart`. `KnetReplay` and `KnetShortLife` show the exceptions around a restart.
+/// - Messages take only links that are up, and a working link comes up: `oneThatIsUp` in `KnetPassive`, `comesUp` in `KnetComesUp`.
+/// - A search on a stable path finds its exact MTU: `exact`, in `KnetMtu`.
+/// - Peers can decrypt each other's frames throughout a key change: `noGap`, in `KnetRekey`.
 
 /// One link to one peer.
 type Path = { peer: Node, link: int }
 
-/// `pongCount`: a link is up with one pong more than this. `leastMtu`, `mostMtu`: sizes of IP packets, in bytes.
+/// A link comes up after `pongCount` + 1 pongs. `leastMtu` and `mostMtu` are sizes of IP packets, in bytes.
 type LinkOptions = { priority: int, interval: duration, timeout: duration, pongCount: int, leastMtu: int, mostMtu: int }
 
 /// Which of the links that are up a message takes: the best one, all, or each in turn.
 type LinkMode = Passive | Active | RoundRobin
 
-/// Why a frame goes no further.
+/// The reason for discarding a frame.
 type Discard = Duplicate | StalePong | Unreachable
 
-/// Down: a message for these peers. `Carry` says with which number and over what.
+/// Down: send a message to these peers. `Carry` answers with its sequence number and paths.
 signal Submit(receivers: set<Node>)
 signal Carry(seq: int, paths: list<Path>, overUdpu: set<Node>)
 /// Up: a whole message. It is `Accepted` or `Discarded`.
 signal GotData(path: Path, seq: int)
 signal Accepted
 signal Discarded(reason: Discard)
-/// Up: a message without a frame of knet, as earlier releases of Muster send whatever their configuration says.
+/// Up: a message without a knet frame. Earlier releases of Muster send these regardless of their configuration.
 signal GotUdpu(peer: Node)
 
 /// `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
@@ -34,17 +47,17 @@ signal GotPong(path: Path, stamp: int)
 signal Relinked
 signal LinkUp(path: Path)
 signal LinkDown(path: Path)
-/// Out: the peer counts anew, and fragments that it sent before belong to nothing.
+/// Output: the peer has restarted its numbering, so the host must discard its earlier fragments.
 signal Renumbered(peer: Node)
 
 // ------------------------------------------------------------------ the duplicate window
 
-/// Numbers that did not come, both ends included. Most never will: a sender has one counter for all its peers.
+/// An inclusive range of sequence numbers that were not received. Most never arrive, since a sender has one counter for all its peers.
 type Gap = { low: int, high: int }
-/// Everything up to `newest` came, but for the gaps. These numbers do not wrap; those on the wire do.
+/// All numbers up to `newest` were received, except for the gaps. Unlike the numbers on the wire, these do not wrap.
 type Seen = { newest: int, gaps: list<Gap> }
 
-/// A message that is overtaken by more gaps than these is taken for a duplicate.
+/// At least this many gaps are kept. A late message from a dropped gap is treated as a duplicate.
 const mostGaps: int = 64
 
 /// How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind.
@@ -54,10 +67,10 @@ fn isNew(seen: Seen, n: int): bool = n > seen.newest or exists gap in seen.gaps:
 
 fn latest(gaps: list<Gap>): list<Gap> = if size(gaps) > 2 * mostGaps then drop(gaps, size(gaps) - mostGaps) else gaps
 
-/// The sender has got as far as `n`, and none of these came.
+/// Advances the window to `n`, and records all numbers passed as a gap.
 fn skipped(seen: Seen, n: int): Seen = Seen(newest: n, gaps: latest(append(seen.gaps, Gap(seen.newest + 1, n))))
 
-/// After a number that is new.
+/// Records the receipt of the new number `n`.
 fn marked(seen: Seen, n: int): Seen {
   if n == seen.newest + 1 { return seen with { newest: n } }
   if n > seen.newest { return skipped(seen, n - 1) with { newest: n } }
@@ -68,37 +81,37 @@ fn marked(seen: Seen, n: int): Seen {
 
 // ------------------------------------------------------------------ links
 
-/// Only a pong with a stamp above `answered` counts. `misses`: how often the wait for one has run out since the last.
+/// Only a pong with a stamp above `answered` counts. `misses` counts the timeouts since the last pong.
 type Health = { pongs: int, answered: int, misses: int }
 
-/// What the latest ping of a peer said.
+/// The contents of a peer's latest ping.
 type Heartbeat = { stamp: int, seq: int }
 
 machine Links {
   config {
-    /// Without this node.
+    /// The other nodes.
     peers: set<Node>
     links: map<int, LinkOptions>
     mode: LinkMode = Passive
-    /// So many pings go unanswered within a link's timeout before it is down. libknet sends one or two.
+    /// A link goes down after this many unanswered pings, spread over its timeout. libknet sends one or two.
     tries: int = 3
-    /// The last link to a peer has so many times as long: there is none to switch to, and the peer may only be busy.
+    /// Multiplies `tries` for the last link to a peer: there is no link to switch to, and the peer may only be busy.
     lastChance: int = 4
     /// Sequence numbers wrap here.
     numbers: int = 65_536
-    /// No ping is overtaken by so many messages, and no peer is left without a ping for more.
+    /// The node pings all peers after every `stride` messages. The protocol assumes that fewer messages than this overtake a ping.
     stride: int = 8_191
-    /// The stamp to begin with. A host that keeps nothing on disk gives its monotonic clock in microseconds.
+    /// The initial stamp. A host without persistent state passes its monotonic clock in microseconds.
     epoch: int = 0
   }
   require size(config.links) > 0 else "there is no link"
-  require 2 * config.stride < config.numbers else "peers could not tell a later number from an earlier one"
+  require 2 * config.stride < config.numbers else "stride must be less than half of the sequence number range"
 
   durable {
     clock: int = config.epoch
   }
   state {
-    /// Pongs to an earlier life do not count.
+    /// The value of `clock` at process start. Pongs to an earlier incarnation do not count.
     born: int = 0
     seq: int = 0
     health: map<Path, Health> = {}
@@ -108,20 +121,21 @@ machine Links {
     windows: map<Node, Seen> = {}
     udpu: set<Node> = {}
   }
-  /// Both are armed for what the options of their link say.
+  /// Both timers are armed with durations from their link's options, not with these defaults.
   timer beat(link: int) = 750ms
   timer pong(path: Path) = 250ms
-  /// Runs while a peer's stamps rise. After it any stamp is believed: a machine that boots begins its clock anew.
+  /// While this timer runs, the peer's stamps must rise. Afterwards any stamp is accepted, since a reboot resets the peer's clock.
   timer trust(peer: Node) = 2 * max([options.timeout for options in values(config.links)])
 
-  /// The timeout counts from the last pong, this from the ping after it: a node that was held up itself blames no link.
+  /// Returns the wait for one pong. It counts from the ping, not from the last pong, so that a node that was itself delayed does not
+  /// take the link down.
   fn patience(options: LinkOptions): duration =
     max(options.timeout - options.interval, options.timeout div 2) div config.tries
   fn healthOf(path: Path): Health = get(health, path) ?? Health(pongs: 0, answered: born, misses: 0)
   fn linksTo(peer: Node): list<int> = get(usable, peer) ?? []
   fn isUp(path: Path): bool = path.link in linksTo(path.peer)
   fn isConfigured(path: Path): bool = path.peer in config.peers and path.link in config.links
-  /// The highest priority first, and of equals the lowest number.
+  /// Sorts links by descending priority, then by ascending number.
   fn ranked(links: list<int>): list<int> = [link for link in links by link - 8 * config.links[link].priority]
 
   on start {
@@ -137,7 +151,7 @@ machine Links {
     arm beat(link) for config.links[link].interval
   }
 
-  /// What was removed is not pinged, so no missing pong would take it down.
+  /// A removed link is no longer pinged, so no timeout would take it down. This handler does.
   on Relinked {
     health := { path: known for path, known in health where isConfigured(path) }
     for peer, links in usable {
@@ -203,7 +217,7 @@ machine Links {
   on GotPing(path, stamp, seq: theirs) {
     emit SendPong(path, stamp)
     let peer = path.peer
-    when not armed(trust(peer)) or stamp > heard[peer].stamp else "an old ping says nothing of the peer's numbers"
+    when not armed(trust(peer)) or stamp > heard[peer].stamp else "an old ping does not show the peer's current sequence number"
     if countsAnew(peer, theirs) {
       windows[peer] := Seen(newest: theirs, gaps: [])
       emit Renumbered(peer)
@@ -213,11 +227,11 @@ machine Links {
     heard[peer] := Heartbeat(stamp, seq: theirs)
     arm trust(peer)
   }
-  ignore trust because "it is only asked whether it runs"
+  ignore trust because "the timer is only read with armed()"
 
   fn lead(peer: Node, theirs: int): int = ahead(theirs, windows[peer].newest, config.numbers)
 
-  /// Nothing on the wire names a life: a restart shows as a number that went back.
+  /// Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards.
   fn countsAnew(peer: Node, theirs: int): bool {
     if peer not in windows or lead(peer, theirs) < -config.stride { return true }
     if peer not in heard { return false }
@@ -236,7 +250,7 @@ machine Links {
         usable[peer] := append(drop(links, 1), links[0])
       }
     }
-    // Pings say 0 until a message has left: by that the peers know of a restart.
+    // Pings carry 0 until the first message is sent, which lets peers detect a restart.
     if paths != [] { seq := seq mod (config.numbers - 1) + 1 }
     emit Carry(seq, paths, overUdpu: udpu & receivers)
     if paths != [] and seq mod config.stride == 0 {
@@ -255,7 +269,7 @@ machine Links {
       let n = windows[peer].newest + lead(peer, theirs)
       if isNew(windows[peer], n) {
         windows[peer] := marked(windows[peer], n)
-        // The peer has counted enough pongs, and waits for an answer (as libknet from 1.27 on).
+        // The peer has the link up and expects a reply, so this node brings it up too (as libknet does since 1.27).
         if linksTo(peer) == [] { raise(path) }
         emit Accepted
       } else {
@@ -264,9 +278,9 @@ machine Links {
     }
   }
 
-  /// Nobody is spoken to over udpu first: corosync would log each datagram as an error.
+  /// A node uses udpu only towards a peer that used it first, because corosync would log each such datagram as an error.
   on GotUdpu(peer) {
-    when linksTo(peer) == [] else "it speaks knet"
+    when linksTo(peer) == [] else "the peer has a knet link that is up"
     udpu := udpu + { peer }
     emit Accepted
   }
@@ -274,25 +288,25 @@ machine Links {
 
 // ------------------------------------------------------------------ path MTU discovery
 
-/// `bytes`: of the whole IP packet.
+/// `bytes` is the size of the whole IP packet.
 signal SendProbe(path: Path, bytes: int)
 signal GotProbe(path: Path, bytes: int)
 signal SendProbeReply(path: Path, bytes: int)
 signal GotProbeReply(path: Path, bytes: int)
-/// Out: a search has ended with another size than it began with.
+/// Output: a search has ended with a different MTU.
 signal MtuChanged(path: Path, bytes: int)
 
-/// `good` gets through, `bad` does not, `trying` is under way; `before` was the MTU when the search began.
+/// A binary search: size `good` passes, `bad` does not, and `trying` is being probed. `before` was the MTU when the search began.
 type Search = { good: int, bad: int, trying: int, before: int }
 
-/// Tries the largest size first, and then halves. Each path is searched by itself, so a silent one holds up no other.
+/// Probes the largest size first, and then bisects. Each path has its own search, so an unresponsive path delays no other.
 machine PathMtu {
   config {
     links: map<int, LinkOptions>
     every: duration = 30s
   }
   state {
-    /// Of the paths that are up: the largest packet to send.
+    /// The largest packet to send on each path that is up.
     mtu: map<Path, int> = {}
     searches: map<Path, Search> = {}
   }
@@ -348,24 +362,24 @@ machine PathMtu {
 
 /// Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
 signal KeyLoaded
-/// Down: corosync says over the ring that every member has read it.
+/// Down: a message on the ring has announced that every member has loaded the new generation.
 signal KeyActivated
-/// Up: a peer's frame opened with this generation.
+/// Up: a peer's frame was decrypted with this generation.
 signal KeyUsed(peer: Node, generation: int)
-/// Out: from now on only the newest generation opens anything.
+/// Output: from now on the host decrypts only with the newest generation.
 signal KeysRetired
 
-/// Nodes read a new key one by one. A peer is sent what it was last heard to use, and pings with the newest generation as
-/// well; the older ones go once no peer that is reachable needs them.
+/// Nodes load a new key one by one. The host encrypts for each peer with the newest generation that the peer has used, and also pings
+/// with the newest generation of all. Older generations are retired once no reachable peer needs them.
 machine Rekeying {
   config {
-    /// For what is still under way with an older generation.
+    /// How long older generations are kept for frames in flight.
     linger: duration = 3s
   }
   state {
     oldest: int = 0
     newest: int = 0
-    /// By peer, where it is not `oldest`: the generation to seal with.
+    /// The generation to encrypt with for each peer, where it is not `oldest`.
     using: map<Node, int> = {}
     paths: set<Path> = {}
   }
@@ -386,12 +400,12 @@ machine Rekeying {
     review()
   }
   on KeyActivated {
-    when oldest < newest else "nothing new was read"
+    when oldest < newest else "no new key was loaded"
     for path in paths { using[path.peer] := newest }
     review()
   }
   on KeyUsed(peer, generation) {
-    when generation > get(using, peer) ?? oldest else "no peer goes back"
+    when generation > get(using, peer) ?? oldest else "the peer already uses this generation or a later one"
     using[peer] := generation
     review()
   }

@@ -1,19 +1,30 @@
-/// The synchronisation of services after each installed ring, as corosync's sync.c does it: members say which services they
-/// have, then one service after the other has its turn at all of them. A service that a member lacks has its barrier all
-/// the same. A new ring begins all of it anew.
+/// Synchronises the services after each new ring, as corosync's sync.c does. Members exchange two payloads: `ServiceBuild` and
+/// `Barrier`.
+///
+/// A normal run:
+///
+/// 1. On `Regular`, each member multicasts the ids of its services in `ServiceBuild`.
+/// 2. The members take the union of these ids in ascending order. `Turn` lets the current service multicast its state, and a `Barrier`
+///    follows. A member sends the barrier even for a service that it lacks.
+/// 3. When all members' barriers are delivered, the machine emits `Activate` and starts the next turn. `SyncDone` follows the last.
+///
+/// A new ring restarts the synchronisation.
+///
+/// Invariant: a service is activated only after the messages of every member's turn are delivered. No property states this directly.
+/// The mutant `BarrierFirst` breaks it, and `groupsSettle` detects that in the simulation `ClustersComing` of corosync/models.
 
 use totem/types: Ring, Multicast, Deliver, Regular, SyncDone
 
-/// Up: this service says now what it has to say to the members of the ring.
+/// Up: this service must now multicast its state.
 signal Turn(service: int)
-/// Up, from a membership without services: this member says now what it has to say in the ring.
+/// Up: replaces `Turn` in an abstract membership that has no list of services. This member must now multicast its state.
 signal Speak
-/// Up: every member said so; the service acts on what it heard.
+/// Up: every member has finished this service's turn, so the service applies the state that it received.
 signal Activate(service: int)
-/// Down: on this ring the service's turn does not end before it says so. Said before its turn, and in it.
+/// Down: on this ring, the service's turn must not end before its `Release`. A service may emit this before or during its turn.
 signal Hold(service: int)
 signal Release(service: int)
-/// To ourselves: what the service had to say is on its way.
+/// Internal: the service has queued the messages of its turn.
 signal Said
 
 machine Sync {
@@ -24,17 +35,17 @@ machine Sync {
   state {
     ring: Ring = Ring(rep: self, seq: 0)
     members: set<Node> = {}
-    /// Services that wait for something of their own.
+    /// The services that have emitted `Hold` and no `Release` yet.
     held: set<int> = {}
   }
   state in Building {
-    /// By member, the services that it has.
+    /// The services that each member has reported.
     built: map<Node, set<int>> = {}
   }
   state in Turning {
-    /// What is left, the service whose turn it is first.
+    /// The services still to be synchronised. The first is the current one.
     turns: list<int> = []
-    /// Who is done with it.
+    /// The members whose barrier for the current service has been delivered.
     done: set<Node> = {}
   }
 
@@ -49,9 +60,9 @@ machine Sync {
 
   on Deliver(payload, from: peer) in Building {
     when payload is ServiceBuild(theirs, services) else "no service has its turn yet"
-    when theirs == ring else "of another ring"
+    when theirs == ring else "it belongs to another ring"
     built[peer] := services
-    when members subset keys(built) else "not all have said what they have"
+    when members subset keys(built) else "some members have not reported their services"
     var all = config.services
     for n, has in built { all := all + has }
     become Turning
@@ -60,9 +71,9 @@ machine Sync {
   }
   on Deliver(payload, from: peer) in Turning {
     when payload is Barrier(theirs) else "of a service"
-    when theirs == ring else "of another ring"
+    when theirs == ring else "it belongs to another ring"
     done := done + { peer }
-    when members subset done else "not all are done"
+    when members subset done else "some members have not reached the barrier"
     emit Activate(service: turns[0])
     turns := drop(turns, 1)
     next()
@@ -80,7 +91,7 @@ machine Sync {
     }
   }
 
-  /// Behind what the service said in its turn.
+  /// The barrier is queued after the service's own messages.
   on Said in Turning {
     when turns[0] not in held else "the service is not done yet"
     emit Multicast(payload: Barrier(ring))
@@ -89,9 +100,9 @@ machine Sync {
 
   on Hold(service) { held := held + { service } }
   on Release(service) {
-    when service in held else "nothing waits for it"
+    when service in held else "the service is not held"
     held := held - { service }
-    // Before its turn there is nothing to end yet.
+    // If the service's turn has not begun, no barrier is due yet.
     if turns != [] and turns[0] == service { emit Said }
   }
 }

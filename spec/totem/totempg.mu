@@ -1,38 +1,45 @@
-/// The process groups of Totem: what services say becomes messages of the ring, and the other way round. On the wire
-/// (`config.wire`) a message is bytes, small ones in one packet, large ones in several, as totempg.c has it; in models
-/// payloads stay as they are.
+/// Totem's packing layer (corosync's totempg.c). It packs and fragments the payloads of services into ring messages, and reassembles
+/// them. With `config.wire`, small messages share a packet and large ones span several. Without it, as in most models, payloads pass
+/// through unencoded.
 ///
-/// The open packet is the last one in the ring's queue: small messages join it until the token takes it. A large message begins
-/// a packet of its own, where corosync fills the open one first; either is read.
+/// A normal run: a service emits `Multicast`. The machine encodes the payload and queues packets with `Send` or `SendTogether`. At
+/// each member the ring emits `Delivered`, and the machine emits `Deliver` for each completed message. It also passes the ring's
+/// configurations up as `Transitional` and `Regular`.
 ///
-/// Left out: groups are names on the wire only.
+/// Invariant: a sender's messages arrive whole and without gaps (`unbroken`, in the simulation `ClustersTalk` of corosync/models).
+///
+/// The open packet is the last one in the ring's queue. Small messages are added to it until it is sent. A large message starts a new
+/// packet, whereas corosync fills the open one first. The receiver accepts both forms.
+///
+/// Not modelled: Totem's group names, which appear only in the encoding.
 
 use totem/evs: Sequenced
 use totem/types: Body, Send, SendTogether, Delivered, Moved, Installed, SyncDone, Multicast, Deliver, Straggling,
   Transitional, Regular, Payload, Bytes
 
-/// A message of a service as bytes, with the names of its groups before it.
+/// Encodes a service's message, preceded by its group names.
 extern fn encoded(payload: Payload): Bytes
-/// What the bytes of a message say; nothing, when they say nothing that services here know.
+/// Decodes a message. The list is empty if no service of this node knows the message.
 extern fn decoded(message: Bytes): list<Payload>
 extern fn sizeOf(bytes: Bytes): int
-/// The bytes from one place up to another, which is left out.
+/// Returns the bytes from offset `from` up to, but excluding, `upTo`.
 extern fn cut(bytes: Bytes, from: int, upTo: int): Bytes
 extern fn joined(parts: list<Bytes>): Bytes
 
-/// What of a sender's message is here so far, in bytes, too; the next part comes in a packet that continues with this number.
+/// A sender's partly received message: its fragments, their total size, and the continuation number that the next packet must have.
+/// While `skipping`, the sender's packets are discarded.
 type Assembly = { parts: list<Bytes>, bytes: int, next: int, skipping: bool }
 
-/// No message is larger, the names of its groups included: who goes on for longer is thrown away.
+/// The largest message in bytes, including its group names. Reassembly discards a longer one.
 const largest: int = 1_114_112
 
 fn begun(next: int, skipping: bool): Assembly = Assembly(parts: [], bytes: 0, next: next, skipping: skipping)
 
-/// What all pieces of a packet may take with the length of each, in bytes: without two headers of a multicast, since a recovery
-/// wraps one into another, and the head of the packet.
+/// Returns the bytes available in a packet for pieces and their length fields. It subtracts the packet header and two multicast
+/// headers, since recovery encapsulates one multicast in another.
 fn room(netmtu: int): int = netmtu - 2 * 45 - 8
 
-/// A packet that no message goes on behind: its pieces, what it goes on with, and what the pieces take with their lengths.
+/// A packet whose last piece is complete: its pieces, its continuation number, and the size of the pieces with their length fields.
 type Packed = { pieces: list<Bytes>, continues: int, bytes: int }
 
 fn body(packet: Packed): Body = Packet(packet.pieces, 0, packet.continues)
@@ -44,13 +51,14 @@ machine Totempg {
     netmtu: int = 1_500
   }
   state {
-    /// The number of the last packet whose message went on in the next: 1 to 255.
+    /// The number of the last packet that ended in an incomplete message: 1 to 255.
     fragment: int = 0
-    /// By sender; those of the time in which services are synchronised are kept apart.
+    /// The partly received messages, by sender. Those received during service synchronisation are kept separately.
     open: map<Node, Assembly> = {}
     openThen: map<Node, Assembly> = {}
     synchronising: bool = true
-    /// Members whose next packet may go on with a message of an earlier ring. All members see the same packets, and so agree.
+    /// Members whose next packet may continue a message of an earlier ring. All members see the same packets, so they agree on this
+    /// set.
     straggling: set<Node> = {}
     /// The last packet in the ring's queue, while a message may still join it.
     last: Packed? = None
@@ -66,7 +74,7 @@ machine Totempg {
     }
   }
 
-  /// Into the open packet, or into one of its own, or into several with the number of each in the next.
+  /// Adds a message to the open packet if it fits. Otherwise it sends one new packet, or several that are chained by fragment numbers.
   routine sendBytes(message: Bytes) {
     let most = room(config.netmtu) - 2
     let size = sizeOf(message)
@@ -92,7 +100,7 @@ machine Totempg {
     }
   }
 
-  /// The token took it.
+  /// The ring has sent the open packet, so no more messages can be added to it.
   on Sequenced(of) {
     when config.wire else "nothing is packed"
     when last is Some(open) and of.body == body(open) else "another one"
@@ -111,12 +119,12 @@ machine Totempg {
         if continues != 0 { emit Straggling(now: false) }
       }
       Packet(pieces, goesOn, continues) => assemble(of.from, pieces, goesOn, continues)
-      Old(_) => ignore "the ring passes these on, and takes them out"
+      Old(_) => ignore "the ring unwraps encapsulated messages itself"
     }
   }
 
-  /// The first piece may be the rest of a message, the last may go on. A rest whose beginning is missing is thrown away with
-  /// all that comes with it, up to the end of the packet in which no message goes on.
+  /// Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
+  /// the sender's next packets too, until one has a `goesOn` of at most 1.
   routine assemble(peer: Node, pieces: list<Bytes>, goesOn: int, continues: int) {
     let known = get(if synchronising then openThen else open, peer)
     // A sender that restarted in the middle of a message may be a member of both rings, and never sends the rest.
@@ -141,7 +149,7 @@ machine Totempg {
   }
 
   on Moved(ring, members) { emit Transitional(ring, members) }
-  /// Behind the last message of the old ring.
+  /// The ring emits this after the last message of the old ring.
   on Installed(ring: installed, members) {
     last := None
     synchronising := true

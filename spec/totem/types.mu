@@ -1,9 +1,9 @@
-/// What the machines of a corosync node say to each other: the ring's identity, its configurations, and what rides on it.
+/// The types and signals that the machines of a corosync node share: ring ids, configurations and the payloads of multicasts.
 
 /// A ring's identity: its representative, and a sequence number that only rises.
 type Ring = { rep: Node, seq: int }
 
-/// Flags of a votequorum nodeinfo message. Those of the device speak of the sender's own connection to it.
+/// Flags of a votequorum nodeinfo message. The device flags describe the sender's own connection to the quorum device.
 type Flag =
   | Quorate
   | Leaving
@@ -15,11 +15,10 @@ type Flag =
   | DeviceMasterWins
   | DeviceInfoSet
 
-/// What votequorum is told to change everywhere: the votes to expect, the votes of the node that is spoken of, or that
-/// nobody waits for all any more.
+/// A cluster-wide change to votequorum: the expected votes, the votes of one node, or the cancellation of `wait_for_all`.
 type Change = ExpectedVotes(votes: int) | NodeVotes(votes: int) | WaitForAllCancelled
 
-/// Why a process is in a group now, or no longer (cpg_join(3)): it said so; its node went or came; it ended.
+/// Why a process joined or left a group (cpg_join(3)): it asked to, its node went down or came up, or it ended.
 type CpgReason = ByJoin | ByLeave | NodeDown | NodeUp | ProcDown
 /// A process of the sender's node. Names of groups and bodies of messages are bytes, one character below U+0100 for each.
 type GroupPid = { group: text, pid: int }
@@ -27,21 +26,22 @@ type FragmentPlace = FirstFragment | NextFragment | LastFragment
 
 // ------------------------------------------------------------------ virtual synchrony
 
-/// A place in the one order of all membership events: the ring, and the exchange within it (a process may join or leave
-/// without a new ring).
+/// A position in the total order of membership events: the ring, and the state exchange within it. A process may join or leave without
+/// a new ring.
 type Stamp = { ring: Ring, round: int }
-/// Names one view for ever. Never a time.
+/// Identifies a view uniquely. It contains no clock time.
 type ViewId = { lineage: Stamp, generation: int }
-/// Members with their incarnations. Who left and came back between two views is in `joined` and in `left`.
+/// A view lists its members with their incarnations. A node that left and returned between two views is in both `joined` and `left`.
 type View = { id: ViewId, members: map<Node, int>, joined: set<Node>, left: set<Node> }
 
-/// Of the process on a node: has no state yet; has state; had to go, until it starts anew; left on its own, or was never there.
+/// The status of a node's process. `Clean`: it has no state yet. `Active`: it has state. `Evicted`: it is excluded until it restarts.
+/// `Left`: it left voluntarily or never joined.
 type Standing = Clean | Active | Evicted | Left
 
-/// The latest view that a node was asked to write down, and whether it was to be a member.
+/// The latest view that a node was asked to store, and whether that view included the node.
 type Memory = { view: ViewId, members: set<Node>, included: bool }
 
-/// What a node says of itself in an exchange. The verdict is computed from these alone.
+/// A node's report in a state exchange. The outcome of the exchange depends on these reports alone.
 type Report = {
   at: Stamp,
   incarnation: int,
@@ -53,7 +53,7 @@ type Report = {
   steady: bool
 }
 
-/// What filters say to each other, in the ring's order. The body of an application's message is bytes, one character below
+/// The messages that view filters exchange in the ring's order. The body of an application's message is bytes, one character below
 /// U+0100 for each.
 type GroupMessage =
   | State(report: Report)
@@ -63,11 +63,17 @@ type GroupMessage =
   | Leaves(incarnation: int)
   | App(view: ViewId, body: text)
 
-/// What services say to every member: votequorum's nodeinfo and its changes, about a node or (None) its sender's quorum device,
-/// and of the device who has it and what it is called; a service build and a barrier, which synchronise services after a
-/// new ring; what process groups say, where `size` counts bytes, and whom a node lost and which processes it has in their
-/// synchronisation; what the filters of a group with views say; that all are to read their configuration again, or to seal with
-/// the key that they read; that a node is to exit at once, or that the sender shuts down; and, in models, something with a number.
+/// The message of a service to all members:
+///
+/// - votequorum: `NodeInfo` and `Reconfigure`, about a node or (None) the sender's quorum device; `DeviceRegistration`,
+///   `DeviceRename`.
+/// - Service synchronisation after a new ring: `ServiceBuild` and `Barrier`.
+/// - Process groups: `ProcJoin`, `ProcLeave`, `GroupMcast` and its fragments, whose `size` counts bytes. During synchronisation,
+///   `Downlist` names the nodes that the sender lost, and `JoinList` its processes.
+/// - View filters: `FilterMcast`.
+/// - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
+///   sender shuts down).
+/// - Models: `Note`, a numbered test message.
 ///
 /// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
 /// numbers these cases, so new ones go last.
@@ -95,41 +101,42 @@ type Payload =
 /// Bytes, one character below U+0100 for each.
 opaque Bytes
 
-/// What one multicast carries: something of a service, or a message of the old ring that is passed on in recovery.
+/// The body of a multicast: a service's payload, a packet of encoded messages, or an old ring's message encapsulated for recovery.
 ///
-/// A packet has pieces of messages: the first may be the rest of one, and the last may go on in the sender's next packet.
+/// A packet's first and last pieces may be fragments. `goesOn` (corosync's `fragmented`) is non-zero if the last piece continues in
+/// the sender's next packet, whose `continues` (corosync's `continuation`) then has the same value.
 type Body = Plain(payload: Payload) | Packet(pieces: list<Bytes>, goesOn: int, continues: int) | Old(of: Mcasted)
 
-/// A message with its place in the order of its ring. `ordinal` counts what its sender sent, for whoever reads a capture.
+/// A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
 type Mcasted = { ring: Ring, seq: int, ordinal: int, from: Node, safe: bool, body: Body }
 
 // ------------------------------------------------------------------ between the ring and the groups above it
 
-/// Down: number this and send it to every member, ourselves included. `urgent` is what services say while a ring is
-/// synchronised: it goes first, and all else waits for `SyncDone`. Whoever says it knows which it is; the ring may be further.
+/// Down: multicast this body to all members, including this node. `urgent` marks a message of service synchronisation, and all other
+/// messages wait for `SyncDone`. The caller sets it, because the ring layer may already be on a later ring.
 signal Send(body: Body, urgent: bool)
-/// Down: as the last thing that was sent is still waiting, send both in its place; if it is not, this one alone.
+/// Down: if `before` is still the last queued body, replace it with `both`. Otherwise queue `alone`.
 signal SendTogether(before: Body, alone: Body, both: Body, urgent: bool)
 /// Up: a member's message, in the ring's order.
 signal Delivered(of: Mcasted)
 /// Up: the transitional configuration, and the regular one.
 signal Moved(ring: Ring, members: set<Node>)
 signal Installed(ring: Ring, members: set<Node>)
-/// Down: every member has synchronised its services on this ring. Which one is said, because the next may have come in between.
+/// Down: every member has synchronised its services. The signal names the ring, because a later one may be installed by now.
 signal SyncDone(ring: Ring)
 /// Down: the node is about to stop; its peers need not wait for a timeout.
 signal Leave
 
 // ------------------------------------------------------------------ between the groups and the services
 
-/// Down: send this to every member of the ring, ourselves included, in one order for all.
+/// Down: multicast this payload to all members, including this node, in total order.
 signal Multicast(payload: Payload)
 /// Up: a member's payload, in the ring's order.
 signal Deliver(payload: Payload, from: Node)
-/// Up, around deliveries that follow a sender's message which was begun on an earlier ring, that one included. Members who lack its
-/// beginning throw them away.
+/// Up: brackets the deliveries from packets that continue a message begun on an earlier ring. Members that lack the beginning of that
+/// message discard those packets.
 signal Straggling(now: bool)
-/// Up: who of the old ring came along to the new one. Delivered before each regular configuration.
+/// Up: the transitional configuration, which holds the members that come from this node's old ring. It precedes each `Regular`.
 signal Transitional(ring: Ring, members: set<Node>)
 /// Up: a ring is installed; these are its members.
 signal Regular(ring: Ring, members: set<Node>)

@@ -80,23 +80,20 @@ monitor ExtendedSynchrony {
 
   on Installed(ring, members) at node {
     let before = get(told, node) ?? []
-    match get(regular, node) {
-      None => {}
-      Some(old) => {
-        let along = get(came, node) ?? {}
-        // Who said something heard it, unless it died.
-        assert selfDelivered:
-          forall p, m in placed: p.ring == old and m.from == node implies m.body is Old(_) or p in before
-        // What one member was told as safe, every member hears in that configuration or right behind it, unless it dies.
-        assert safeForAll: forall p in safely: p.ring == old implies p in before
-        let passage = Passage(old: old, came: along, new: ring)
-        let heard = Heard(all: before, regular: get(regularly, node) ?? 0)
-        assert atomic: get(passages, passage) ?? heard == heard
-        passages[passage] := heard
-        assert cameItself: node in along
-        assert agreedTransitional:
-          no p, b in passages: p.old == old and p.new == ring and p.came meets along and p.came != along
-      }
+    if get(regular, node) is Some(old) {
+      let along = get(came, node) ?? {}
+      // Who said something heard it, unless it died.
+      assert selfDelivered:
+        forall p, m in placed: p.ring == old and m.from == node implies m.body is Old(_) or p in before
+      // What one member was told as safe, every member hears in that configuration or right behind it, unless it dies.
+      assert safeForAll: forall p in safely: p.ring == old implies p in before
+      let passage = Passage(old: old, came: along, new: ring)
+      let heard = Heard(all: before, regular: get(regularly, node) ?? 0)
+      assert atomic: get(passages, passage) ?? heard == heard
+      passages[passage] := heard
+      assert cameItself: node in along
+      assert agreedTransitional:
+        no p, b in passages: p.old == old and p.new == ring and p.came meets along and p.came != along
     }
     regular[node] := ring
     came := came - { node }

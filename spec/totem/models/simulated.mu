@@ -152,14 +152,11 @@ monitor Companions {
   }
   on Moved(members) at node { came[node] := members }
   on Installed(ring, members) at node {
-    match get(last, node) {
-      None => {}
-      Some(old) => {
-        let others = get(origins, ring) ?? {}
-        assert cameAlong: no n in get(came, node) ?? {}: get(others, n) ?? old != old
-        assert expected: no n, r in others: r == old and n in members and n not in get(came, node) ?? {}
-        origins[ring] := others + { node: old }
-      }
+    if get(last, node) is Some(old) {
+      let others = get(origins, ring) ?? {}
+      assert cameAlong: no n in get(came, node) ?? {}: get(others, n) ?? old != old
+      assert expected: no n, r in others: r == old and n in members and n not in get(came, node) ?? {}
+      origins[ring] := others + { node: old }
     }
     last[node] := ring
     let rings = { r for n, r in last }

@@ -84,6 +84,6 @@ mutant AsksNobody of Sessions on EnvelopeHeals {
 
 /// Whoever sends datagrams in the name of a node makes us greet it for each.
 mutant GreetsWithoutPatience of Sessions on Envelope2Patience {
-  change `when not armed(patience(peer)) else "it was greeted just now"` to ``
+  change `when not armed(patience(peer)) else "the peer was challenged too recently"` to ``
   caught by patient
 }

@@ -26,13 +26,13 @@ mutant ReleasesEarly of Evs on OrderSplit {
 
 /// What a companion was told as safe is not known to be safe: one is told of it on the old ring, the other behind it or never.
 mutant ForgetsWhatCompanionsKnow of Evs on Safe3Split {
-  change `[entries[i].delivered for i in indices(entries) where joining[i] in came]` to `[0]`
+  change `[entries[i].delivered for i in indices(entries) where joining[i] in transitional]` to `[0]`
   caught by atomic
 }
 
 /// What others may have been told as safe is dropped if they said it themselves: whoever was parted from them never hears it.
 mutant DropsWhatOthersKnow of Evs on Safe3Split {
-  change `if m.from in came or not hole { handUp(m) }` to `if m.from in came { handUp(m) }`
+  change `if m.from in transitional or not gap { handUp(m) }` to `if m.from in transitional { handUp(m) }`
   caught by safeForAll
 }
 

@@ -8,8 +8,8 @@ use totem/models/simulated-rules: Reboots, OneCut, Deaths, Asks
 
 /// Joins that were said before this ring, and such as take us for failed, break it (M02, cfbb021e).
 mutant HearsOldJoins of Evs on Evs2Late {
-  change `when self not in accused else "it believes that we failed"` to ``
-  change `when peer not in members or ringSeq >= ring.seq else "older than our ring"` to ``
+  change `when self not in accused else "the join lists this node as failed"` to ``
+  change `when peer not in members or ringSeq >= ring.seq else "the join is older than this node's ring"` to ``
   caught by kept
 }
 

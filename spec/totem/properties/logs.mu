@@ -1,21 +1,23 @@
-/// What every correct run of totem and votequorum looks like in the logs of its nodes: laws over the lines that
-/// corosync 3.1 writes of ring formation and of quorum.
+/// Properties that the logs of every correct run of Totem and votequorum satisfy. They cover the lines that corosync 3.1 writes about
+/// ring formation and quorum. `totem/properties/log-events` declares a signal for each kind of line, and `totem/properties/log-state`
+/// the records that the monitor keeps.
 ///
-/// A log is coarser than the wire. Without `debug` it names rings, who joined and left, and verdicts; with it also each
-/// phase of ring formation. What a line says is held against what the same log said before it, and against what other
-/// nodes said of the same ring. No law compares clocks, and none asks for a line that a log without `debug` does not
-/// have. The lines of one node come in its order; those of different nodes in any: where a law speaks of two nodes, it
-/// holds whichever of them is heard first. Taken for granted: `debug` is not switched off while a ring is formed, and a
-/// node that lost its ring sequence, with its disk, is not run again under its old id.
+/// A log shows less than a capture. Without `debug` it has the rings, the nodes that joined and left, and the quorum decisions. With
+/// `debug` it also has each phase of ring formation. The monitor checks each line against the earlier lines of the same log, and
+/// against other nodes' lines about the same ring. No property compares clocks or requires `debug`. The lines of one node arrive in
+/// order, and those of different nodes may be interleaved in any way.
 ///
-/// Not a law: that no two partitions are quorate at once. Logs do not tell what happened at the same time; that each
-/// verdict follows from the votes is judged where these are known.
+/// The monitor assumes that `debug` is not switched off while a ring forms, and that a node which lost its stored ring sequence number
+/// does not run again under its old id.
+///
+/// The monitor does not check that at most one partition is quorate at a time, because logs do not show which events were
+/// simultaneous. It checks that each quorum decision follows from the votes, where these are known.
 
 use totem/types: Ring
 use totem/evs: Cause
 use votequorum/votequorum: TieBreaker, Device
 
-/// What the logs are read with: the options of the cluster's corosync.conf. Heard before any log, if at all.
+/// The options of the cluster's corosync.conf. If they are known, this signal precedes all log lines.
 signal LogOptions(
   votes: map<Node, int>,
   expectedVotes: int?,
@@ -27,13 +29,13 @@ signal LogOptions(
   allowDownscale: bool,
   expectedVotesTracking: bool
 )
-/// A daemon starts; of an earlier life of its node only the ring sequence is left.
+/// A daemon starts. Only the ring sequence number survives from the node's previous incarnation.
 signal LogStart
-/// Lines are missing from here on: a log that begins in the middle, or that says itself that it lost some.
+/// Lines are missing here: the log begins in the middle of a run, or reports that it dropped lines.
 signal LogGap
 /// Votes, or options, change while the cluster runs.
 signal LogVotesChange
-/// The ring sequence as the disk has it, in the name of the node's own ring.
+/// The node has loaded its stored ring sequence number, and logs it as the id of its initial ring.
 signal LogLoaded(ring: Ring)
 signal LogStored(seq: int)
 /// A phase of ring formation begins. A cause that has no name here is None.
@@ -43,86 +45,85 @@ signal LogRecovery
 signal LogOperational
 /// The token, or consensus, was lost in this phase.
 signal LogLost(place: LogPlace)
-/// Whom the commit token names, one after the other, each followed by its old ring; before them those who come from
-/// the same ring as this node.
+/// The contents of the commit token. The log lists the transitional members first, and then each member followed by its old ring.
 signal LogTransitional(place: int, member: Node)
 signal LogPosition(place: int, member: Node)
 signal LogPrevious(ring: Ring)
 /// A ring is installed. Lists that the log has cut off are None.
 signal LogFormed(ring: Ring, joined: set<Node>?, left: set<Node>?)
-/// The same of corosync 2, whose rings are named by an address: `rep` is no node, but the same for all who are on the ring.
+/// A ring is installed by corosync 2, which names rings by an address. `rep` is then no node id, but all members log the same value.
 signal LogFormedByAddress(ring: Ring, joined: set<Node>?, left: set<Node>?)
 signal LogLeaveHeard(member: Node)
 signal LogLeaveMissed(failed: set<Node>)
-/// The membership that services are synchronised with, and how it differs from the last that they were.
+/// The membership that the services synchronise with, and its difference from the last synchronised one.
 signal LogSyncMembers(members: set<Node>)
 signal LogSyncJoined(members: set<Node>)
 signal LogSyncLeft(members: set<Node>)
-/// With the details of synchronisation: it begins; the quorum service is done. And when all services are.
+/// Synchronisation begins, the quorum service commits, and all services are done. Only detailed logs have the first two.
 signal LogSyncBegins
 signal LogSyncCommitted
 signal LogSynced
-/// The node's verdict turns; a verdict is told, with the members that it is about.
+/// The node gains or loses quorum (`LogPrimary`), and reports the members that its quorum decision applies to (`LogMembers`).
 signal LogPrimary(primary: bool)
 signal LogMembers(members: set<Node>)
 
-/// Where a node is, as far as its log tells.
+/// A node's phase, as far as its log shows.
 type LogPlace = Unsure | Booting | Gathering | Committing | Recovering | Operating
 
-/// corosync has room for so many nodes (PROCESSOR_COUNT_MAX): no list is longer.
+/// The most nodes that corosync supports (PROCESSOR_COUNT_MAX). No list is longer.
 const mostNodes: int = 384
 
-/// What is known of one node.
+/// The state of one node, as reconstructed from its log.
 type Logged = {
   place: LogPlace,
-  // Where it was when the join came that it still speaks of: one join may be told in two or three lines.
+  // The phase in which the current join arrived. One join may produce two or three lines.
   base: LogPlace,
   cause: Cause?,
-  // It began a ring in the middle of another, and has to gather at once.
+  // The node entered Commit from Commit or Recovery, so it must enter Gather next.
   hurried: bool,
-  // Its log has the phases; and what services are synchronised.
+  // Whether the log includes the phases, and the details of service synchronisation.
   detailed: bool,
   detailedSync: bool,
-  // The highest ring sequence that it told, and that of the ring being formed, -1 when not told.
+  // The highest ring sequence number logged, and that of the ring being formed. Each is -1 if unknown.
   seq: int,
   stored: int,
-  // The ring last installed; before the first, its own.
+  // The last installed ring, or the node's initial ring before the first installation.
   ring: Ring?,
   members: set<Node>?,
-  // OPERATIONAL was entered, and the ring not named yet.
+  // The node has entered OPERATIONAL, but has not logged the ring id yet.
   due: bool,
-  // Of the commit token: complete when the log has the whole of it.
+  // The logged commit token. `complete` means that the log has included every line since Recovery began.
   complete: bool,
   transitional: list<Node>,
   positions: list<Node>,
   olds: map<Node, Ring>,
-  // What services were last told, what they last finished with, and what they were told of the difference. Corosync 3.0
-  // writes nothing of the first: there the members of a ring are not known.
+  // The membership being synchronised, the last one completed, and the logged difference between them. corosync 3.0 does not log the
+  // first, so the members of its rings are unknown.
   view: set<Node>?,
   synced: set<Node>?,
   done: bool,
   came: set<Node>,
   went: set<Node>,
-  // Leaves that were heard since a ring was installed, if the log has them; who left with the last ring, and whose
-  // failure is still to be told.
+  // The leave messages logged since the last installation, the nodes that left with the last ring, and those whose failure the log has
+  // yet to report. None means unknown.
   leaves: set<Node>?,
   left: set<Node>?,
   owed: set<Node>?,
   quorate: bool?
 }
 
-/// What nodes said of one ring.
+/// The facts that the nodes have logged about one ring.
 type Met = {
   members: set<Node>?,
-  // As the commit token has it.
+  // Each member's old ring, according to the commit token.
   olds: map<Node, Ring>,
-  // Of those who installed it: where they came from, and with whom.
+  // For each node that installed the ring: its previous ring and its transitional membership.
   from: map<Node, Ring>,
   moved: map<Node, set<Node>>,
   verdicts: map<Node, bool>
 }
 
-/// A log from somewhere in the middle.
+/// Returns the state for a log that starts in the middle of a run.
 fn unknown(seq: int): Logged =
   Logged(
     place: Unsure,
@@ -151,9 +152,9 @@ fn unknown(seq: int): Logged =
     quorate: None
   )
 
-/// In which phases what this speaks of can happen (`spec/totem/evs.mu`). A join that comes in Commit or Recovery is taken in
-/// first, which may be told as a gather or a commit of its own, and then gives up the ring that was being formed. A lost
-/// token makes a node look at its interface first, which may be told, too.
+/// Tests whether this cause for entering Gather is possible in the node's phase (see `totem/evs/gather`). A join that arrives in
+/// Commit or Recovery is processed first, which may log a Gather or Commit of its own, and then interrupts the membership change.
+/// After token loss a node first checks its interface, which may also be logged.
 fn fits(cause: Cause, n: Logged): bool = match cause {
   InterfaceUp => true
   MergeDuringJoin => not n.hurried
@@ -172,14 +173,15 @@ fn fits(cause: Cause, n: Logged): bool = match cause {
   JoinInRecovery => n.place == Gathering and n.cause == Some(TokenLostInRecovery)
   FailedToReceive => n.place == Operating or n.place == Recovering
 }
-/// It gathers for this cause, and came there from this phase.
+/// Tests whether the node entered Gather for this cause and from this phase.
 fn told(n: Logged, cause: Cause, from: LogPlace): bool =
   n.place == Gathering and n.cause == Some(cause) and (n.base == from or n.base == Unsure)
-/// Before its first ring a node takes what comes as in Operational.
+/// Before its first ring, a node handles messages as in Operational.
 fn isUp(place: LogPlace): bool = place == Operating or place == Booting
-/// Without the phases, or before the first of them, it may be anywhere.
+/// A node may be in any phase if its log omits the phases or has not shown one yet.
 fn mayBe(n: Logged, place: LogPlace): bool = n.place == place or n.place == Unsure or not n.detailed
 
+/// Tests whether `a` is known and differs from `b`.
 fn other(a: set<Node>?, b: set<Node>): bool = a != None and a != Some(b)
 fn ascends(ring: list<Node>, next: Node): bool = forall m in ring: m < next
 
@@ -189,12 +191,12 @@ monitor LogLaws {
     rings: map<Ring, Met> = {}
     votes: map<Node, int> = {}
     expected: int = 0
-    /// Verdicts can be told from the votes: of a quorate node the fewest there may be, and of one that is not the most.
+    /// Whether the options fix a lower bound on the votes of a quorate node, and an upper bound on those of an inquorate one.
     countsLeast: bool = false
     countsMost: bool = false
     pair: bool = false
     halves: bool = false
-    /// Members of one ring may come to different verdicts.
+    /// The options allow members of one ring to reach different quorum decisions.
     mayDiffer: bool = false
   }
 
@@ -211,7 +213,7 @@ monitor LogLaws {
     pair := options.twoNode
     halves := not options.tieBreaker is Off
     countsLeast := not shifts
-    // Expectations never fall by themselves: where more votes came than were expected, they stay.
+    // Expected votes rise when more votes are present than expected, and never fall automatically.
     countsMost := not shifts and not waits and expected >= configured
     mayDiffer := shifts or halves or waits
   }
@@ -236,7 +238,7 @@ monitor LogLaws {
       quorate: Some(false)
     }
   }
-  /// The ring that was being formed may still be named.
+  /// The ring that was being formed may still be logged as installed after the gap.
   on LogGap at node {
     let n = logged(node)
     nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)
@@ -247,7 +249,7 @@ monitor LogLaws {
   on LogLoaded(ring) at node {
     let n = logged(node)
     assert speaksForItself: ring.rep == node
-    // One more than what was stored, so that no life meets its own old rings.
+    // The number is one above the stored one, so that an incarnation never reuses an old ring id.
     assert ringSeqRises: ring.seq > n.seq
     nodes[node] := n with { seq: ring.seq, ring: Some(ring) }
   }
@@ -262,10 +264,7 @@ monitor LogLaws {
   on LogGather(cause) at node {
     let n = logged(node)
     assert operationalNamesRing: not n.due
-    match cause {
-      None => {}
-      Some(c) => assert causeFitsPhase: n.place == Unsure or not n.detailed or fits(c, n)
-    }
+    if cause is Some(c) { assert causeFitsPhase: n.place == Unsure or not n.detailed or fits(c, n) }
     assert missedLeaveIsTold: not other(n.owed, {})
     nodes[node] := n with {
       place: Gathering,
@@ -283,7 +282,7 @@ monitor LogLaws {
   }
   on LogCommit at node {
     let n = logged(node)
-    // A join that completes agreement on the ring that is being formed begins it anew, and is then told as a gather.
+    // A join that completes consensus during Commit or Recovery enters Commit again. A Gather is logged next.
     let again = (n.place == Committing or n.place == Recovering) and not n.hurried
     assert commitAfterGather: mayBe(n, Gathering) or again
     nodes[node] := n with {
@@ -338,7 +337,7 @@ monitor LogLaws {
       nodes[node] := n with { positions: append(n.positions, member) }
     }
   }
-  /// All members are shown the same commit token.
+  /// All members receive the same commit token.
   on LogPrevious(ring: old) at node {
     let n = logged(node)
     if n.complete and n.positions != [] {
@@ -356,7 +355,7 @@ monitor LogLaws {
       }
     }
   }
-  /// The commit token was told from its first member to its last.
+  /// Tests whether the node is in Recovery and has logged an old ring for each listed member of the commit token.
   fn isWhole(n: Logged): bool = n.complete and n.place == Recovering and toSet(n.positions) == keys(n.olds)
 
   // ---------------------------------------------------------------- the membership
@@ -372,14 +371,14 @@ monitor LogLaws {
     }
     nodes[node] := n with {
       view: Some(members),
-      // Without the details nobody can tell whether services had finished with a ring that was given up.
+      // Only a detailed log shows whether the services finished synchronising on a ring that was superseded.
       synced: if n.done or n.detailedSync then n.synced else None,
       done: false,
       came: {},
       went: {}
     }
   }
-  /// Who of the last ring comes along, by the commit token.
+  /// Returns the transitional membership according to the commit token.
   fn stayed(n: Logged, node: Node): set<Node> =
     { m for m, old in n.olds where Some(old) == get(n.olds, node) and isIn(n.members, m) == Some(true) }
 
@@ -407,7 +406,7 @@ monitor LogLaws {
     Some(them) => them
   }
   fn tellsJoined(n: Logged): bool = n.view != None and n.synced != None
-  /// Who was synchronised and did not come along left, even if it is back.
+  /// A synchronised member outside the transitional membership counts as having left, even if it is in the new ring.
   fn leftOf(n: Logged, moved: set<Node>): set<Node> = syncedOf(n) - moved
   fn joinedOf(n: Logged, moved: set<Node>): set<Node> = viewOf(n) - syncedOf(n) & moved
 
@@ -425,29 +424,23 @@ monitor LogLaws {
     } else {
       assert ringSeqRises: ring.seq > n.seq
     }
-    match joined {
-      None => {}
-      Some(came) => {
-        assert joinedAreMembers: n.view == None or came subset viewOf(n)
-        let moved = viewOf(n) - came
-        match left {
-          None => {}
-          Some(went) => addsUp(n, came, went)
-        }
-        if n.view != None {
-          assert movedTogether: n.due implies not isToldWhole(n) or moved == toSet(n.transitional)
-        }
-        if tellsJoined(n) {
-          assert joinedIsDifference: n.came == joinedOf(n, moved)
-          assert leftIsDifference: n.went == leftOf(n, moved)
-        }
+    if joined is Some(came) {
+      assert joinedAreMembers: n.view == None or came subset viewOf(n)
+      let moved = viewOf(n) - came
+      if left is Some(went) { addsUp(n, came, went) }
+      if n.view != None {
+        assert movedTogether: n.due implies not isToldWhole(n) or moved == toSet(n.transitional)
+      }
+      if tellsJoined(n) {
+        assert joinedIsDifference: n.came == joinedOf(n, moved)
+        assert leftIsDifference: n.went == leftOf(n, moved)
       }
     }
     if n.view != None {
       let members = viewOf(n)
       let m = met(ring)
       assert oneMembership: not other(m.members, members)
-      // Each member has committed to its ring, and sequences rise: it is on no other of the same sequence.
+      // A node commits to rising sequence numbers, so it is never in two rings with the same number.
       assert oneRingOfSequence:
         forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members
       remember(node, ring, n, joined)
@@ -456,7 +449,7 @@ monitor LogLaws {
     nodes[node] := n with {
       place: Operating,
       base: Operating,
-      // A ring without its phases: from here on the log has them no more.
+      // If the ring was logged without its phases, the log is no longer detailed.
       detailed: n.due,
       seq: max(n.seq, ring.seq),
       stored: -1,
@@ -471,19 +464,16 @@ monitor LogLaws {
   }
   fn isToldWhole(n: Logged): bool = n.complete and n.positions != [] and toSet(n.positions) == keys(n.olds)
 
-  /// The new membership is the old one without those who left, and with those who joined.
+  /// Checks that the new membership is the old one, minus the nodes that left, plus those that joined.
   routine addsUp(n: Logged, came: set<Node>, went: set<Node>) {
-    match n.members {
-      None => {}
-      Some(old) => {
-        assert leftWereMembers: went subset old
-        assert membersAddUp: not old - went meets came and (n.view == None or viewOf(n) == old - went + came)
-      }
+    if n.members is Some(old) {
+      assert leftWereMembers: went subset old
+      assert membersAddUp: not old - went meets came and (n.view == None or viewOf(n) == old - went + came)
     }
   }
-  /// Who has just started comes from a ring that nobody else was on.
+  /// Returns a placeholder for the old ring of a node that has just started. No other node shares that ring.
   fn justStarted(node: Node): Ring = Ring(rep: node, seq: -1)
-  /// Two members of a ring that come from one ring say so of each other, and two that do not, do not.
+  /// Records a node's previous ring. Two members must list each other as transitional exactly if they come from the same ring.
   routine remember(node: Node, ring: Ring, n: Logged, joined: set<Node>?) {
     let m = met(ring)
     match joined {
@@ -507,7 +497,7 @@ monitor LogLaws {
 
   on LogLeaveHeard(member) at node {
     let n = logged(node)
-    // Who is no member has nothing to leave.
+    // A leave message from a non-member is ignored.
     if n.leaves != None and isIn(n.members, member) == Some(true) {
       nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }
     }
@@ -540,26 +530,20 @@ monitor LogLaws {
     let n = logged(node)
     assert verdictOfTheRing: not other(n.view, members)
     if n.members == Some(members) and members != {} {
-      match n.quorate {
-        None => {}
-        Some(quorate) => judge(node, n, members, quorate)
-      }
+      if n.quorate is Some(quorate) { judge(node, n, members, quorate) }
     }
   }
   routine judge(node: Node, n: Logged, members: set<Node>, quorate: bool) {
-    match n.ring {
-      None => {}
-      Some(ring) => {
-        let m = met(ring)
-        if node not in m.verdicts {
-          // The first verdict on a ring is told when all its members have been heard.
-          assert oneVerdict: mayDiffer or forall other, theirs in m.verdicts: theirs == quorate
-          know(ring, m with { verdicts: m.verdicts + { node: quorate } })
-        }
+    if n.ring is Some(ring) {
+      let m = met(ring)
+      if node not in m.verdicts {
+        // A node logs its first quorum decision on a ring after it has received the votes of all members.
+        assert oneVerdict: mayDiffer or forall other, theirs in m.verdicts: theirs == quorate
+        know(ring, m with { verdicts: m.verdicts + { node: quorate } })
       }
     }
     let total = sum([v for who, v in votes where who in members])
-    // votequorum(5): half of what is expected, rounded up past the middle.
+    // votequorum(5): quorum is more than half of the expected votes.
     let needed = max((expected + 2) div 2, (total + 2) div 2)
     let most = if pair and size(members) <= 2 then 1 else needed
     // A tie is broken at half the votes, rounded down.
@@ -570,7 +554,7 @@ monitor LogLaws {
     }
   }
 
-  /// The last 256 rings at most, by their sequence.
+  /// Stores a ring's record. At most 256 rings are kept, and those with the lowest sequence number are dropped first.
   routine know(ring: Ring, m: Met) {
     if ring not in rings and size(rings) >= 256 {
       let edge = min([r.seq for r, one in rings])

@@ -1,37 +1,35 @@
-/// What every correct run of totem looks like from outside: laws over the datagrams that a capture shows.
+/// Properties that a packet capture of every correct run of Totem satisfies.
 ///
-/// A capture is a witness with gaps. So no law speaks of what was not seen: each is drawn from datagrams that are
-/// there, and holds however many others are missing. Where a law needs more than that, its comment says so. All take
-/// the order of the capture for the order of events: files of several machines, put together by their clocks, may break
-/// laws that nobody broke.
+/// A capture may lack datagrams. Each property therefore depends only on the datagrams present, and holds however many are missing,
+/// unless its comment states a further assumption. All properties take the order of the capture as the order of events, so captures
+/// merged from several machines by their clocks may show false violations.
 ///
-/// Not a law, although every capture we have keeps it: that a node's own count of its messages (`ordinal`) rises with
-/// their numbers. What waited through a change of rings is sent behind what the services said since.
+/// The monitor does not check that a node's `ordinal` rises with the sequence numbers, although it does in all our captures. A message
+/// that was queued during a membership change is sent after the later messages of service synchronisation.
 
 use totem/types: Ring, Mcasted
 use totem/evs: Token, Join, CommitToken, Entry
 
-/// A datagram as a node sent it; the monitor hears it `at` that node. `dest` is None until the receiver has spoken
-/// once. A message that is sent again is heard again.
+/// A datagram was sent by the node that the signal is `at`. `dest` is None until the receiver has sent a datagram itself. Each
+/// retransmission is a signal too.
 signal TokenSent(token: Token, dest: Node?)
-/// `at` is who sent this copy, which may be another than the one that made the message. `path` is a number for the
-/// address that the copy went to.
+/// `at` is the node that sent this copy, which need not be the originator. `path` identifies the destination address.
 signal McastSent(of: Mcasted, path: int)
 signal JoinSent(join: Join)
 signal CommitTokenSent(token: CommitToken, dest: Node?)
 signal MergeDetectSent(ring: Ring)
 signal HoldCancelSent(ring: Ring)
-/// A datagram as it came to a node, where the capture shows both ends of its way.
+/// A datagram arrived at a node. These signals occur only if the capture shows both ends of the path.
 signal TokenArrived(token: Token)
 signal McastArrived(of: Mcasted)
 
 type Passed = { token: Token, sender: Node, dest: Node? }
 
-/// What is known of one ring. Numbers that begin at 0 or -1 stand for "nothing seen yet".
+/// The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet.
 type Watched = {
-  // In the order in which rings were first met.
+  // Numbers the rings in order of first appearance.
   born: int,
-  // As its commit token has them; empty when none was seen.
+  // The members and entries of the ring's commit token. They are empty if none was seen.
   members: list<Node>,
   entries: list<Entry>,
   // The last tokens, by hop, and the highest hop.
@@ -42,20 +40,20 @@ type Watched = {
   own: map<Node, int>,
   // The last messages by number.
   mcasts: map<int, Mcasted>,
-  // The last number that the holder of the highest token gave, by the path that the message went.
+  // The last sequence number that the holder of the highest token assigned, for each path.
   visit: map<int, int>,
-  // The last hop whose token said that there is more of old rings.
+  // The last hop whose token had `moreOld` set.
   moreOldAt: int,
-  // The highest number that a token of the recovery counted, and the highest of a message that passes on an old one.
+  // The highest `seq` of a token during recovery, and the highest sequence number of an encapsulated old message.
   recovered: int,
   lastOld: int,
-  // The lowest number of a message of the ring's own.
+  // The lowest sequence number of a message that is not encapsulated.
   firstPlain: int?
 }
 
 fn isOld(m: Mcasted): bool = m.body is Old(_)
 
-/// Who sends this hop: the representative sends the first, then one after the other around the ring.
+/// Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order.
 fn turnOf(members: list<Node>, hop: int): Node = members[hop mod size(members)]
 
 fn sameEntry(a: Entry, b: Entry): bool = a.oldRing == b.oldRing and a.aru == b.aru and a.delivered == b.delivered
@@ -64,9 +62,9 @@ monitor WireLaws {
   state {
     rings: map<Ring, Watched> = {}
     met: int = 0
-    /// The highest ring sequence of each node's joins: that ring, if it ever was on it, it has left for good.
+    /// The highest ring sequence number in each node's joins. The node has left that ring and all earlier ones permanently.
     leftAt: map<Node, int> = {}
-    /// The highest ring sequence of all that each node said.
+    /// The highest ring sequence number that each node has sent.
     said: map<Node, int> = {}
   }
 
@@ -97,7 +95,7 @@ monitor WireLaws {
       Some(p) => p.dest == None or p.dest == Some(node)
     }
   }
-  /// Who was sent the highest token that was seen.
+  /// Returns the receiver of the highest token seen.
   fn holder(w: Watched): Node? {
     let given = get(w.tokens, w.top)
     return match given {
@@ -112,26 +110,26 @@ monitor WireLaws {
       Some(p) => p.token.seq
     }
   }
-  /// A member is in Recovery for its first four visits, and for four more after the token said that there is more.
-  /// Until the hop that this gives, all numbers are of messages that pass on old ones.
+  /// Returns the hop up to which all sequence numbers belong to encapsulated old messages. A member stays in Recovery for its first
+  /// four visits, and for four more after a token with `moreOld`.
   fn recoveryUntil(w: Watched): int = if w.members == [] then -1 else w.moreOldAt + 4 * size(w.members)
 
   // ---------------------------------------------------------------- the token
 
   on TokenSent(token, dest) at node {
     let w = watched(token.ring)
-    // A ring that a node left by a join it never comes back to: what it says next is of a later one.
+    // A node never returns to a ring that it left with a join.
     assert leftForGood: token.ring.seq > get(leftAt, node) ?? -1
-    // Who sends a token holds it: by its place on the ring, or because the hop before was sent to it.
+    // The sender holds the token: the hop matches its position in the ring, and the previous hop was sent to it.
     assert holdsToken: (w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)
     assert startedByRep: token.hop == 0 implies node == token.ring.rep
     assert passedToNext: w.members == [] or dest == None or dest == Some(turnOf(w.members, token.hop + 1))
-    // Sent again it is the same, and nobody sends one again that it has sent a later one after.
+    // A retransmitted token is unchanged, and a node never retransmits a token after sending a later one.
     assert oneToken: isSame(w, token, node)
     assert hopsRise: token.hop >= get(w.hops, node) ?? 0
     assert seqNeverFalls: inLine(w, token)
     assert aruBelowSeq: token.aru <= token.seq
-    // What a node numbered is counted by the token that it sends then, and what a visit added its holder has made.
+    // A token's `seq` covers all messages of its sender, and the sender originated every message that was numbered during its visit.
     assert countsOwn: get(w.own, node) ?? 0 <= token.seq
     assert numberedByHolder:
       countOf(w, token.hop - 1) < 0
@@ -147,7 +145,7 @@ monitor WireLaws {
       next := next with { recovered: max(w.recovered, token.seq) }
     }
     if token.hop > w.top { next := next with { top: token.hop, visit: {} } }
-    // No message of a ring's own before its recovery is over (INV-R1): not among the numbers that recovery gave.
+    // No new message has a sequence number that was assigned during recovery.
     assert recoveredFirst: next.firstPlain ?? next.recovered + 1 > next.recovered
     know(token.ring, next)
     heard(node, token.ring.seq)
@@ -185,16 +183,16 @@ monitor WireLaws {
     let w = watched(of.ring)
     assert leftForGood: of.ring.seq > get(leftAt, node) ?? -1
     assert ofTheRing: mayBeOf(node, w.members) and mayBeOf(of.from, w.members)
-    // A number is of one message, whoever sends it again.
+    // A sequence number identifies one message, whichever node retransmits it.
     assert oneMessage: get(w.mcasts, of.seq) ?? of == of
     let isNew = of.seq not in w.mcasts
-    // A number lies behind the token that its maker was sent, and not behind the one that it sent on.
+    // A sequence number is never among those that another node assigned during its visit.
     assert numberedByHolder:
       not isNew
         or forall h, p in w.tokens:
           p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq
-    // In one visit new messages go out by their numbers. This alone takes for granted that no five rotations of the
-    // token are missing in one piece: after so many a message may be asked for, and be sent again.
+    // Within a visit, new messages are sent in order. This property assumes that the capture never lacks five consecutive rotations,
+    // after which a message may be requested and retransmitted.
     let fresh = holder(w) == Some(node) and of.from == node and of.seq > countOf(w, w.top)
     assert sentInOrder: not fresh or get(w.visit, path) ?? 0 <= of.seq
     var next = w
@@ -211,9 +209,9 @@ monitor WireLaws {
       } else {
         next := next with { firstPlain: Some(min(w.firstPlain ?? of.seq, of.seq)) }
       }
-      // A message that goes on in the maker's next packet does, where all numbers up to there are known.
+      // A fragmented message continues in its originator's next packet. This is checked where all messages in between were captured.
       assert piecesGoOn: goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))
-      // INV-R1, twice: nothing of the ring's own among what recovery numbered, nothing of old rings after it.
+      // No new message has a number that recovery assigned, and no encapsulated old message follows a new one.
       assert recoveredFirst: next.firstPlain ?? next.recovered + 1 > next.recovered
       assert oldComesFirst: next.firstPlain ?? next.lastOld + 1 > next.lastOld
     }
@@ -221,7 +219,7 @@ monitor WireLaws {
     heard(node, of.ring.seq)
   }
 
-  /// The maker's last message before this one, or its first behind it, if every number between them is known.
+  /// These return the originator's previous and next message, if all messages in between were captured.
   fn lastBefore(all: map<int, Mcasted>, of: Mcasted): Mcasted? {
     var seq = of.seq - 1
     while isOfAnother(all, seq, of.from) limit 2_000 { seq := seq - 1 }
@@ -239,7 +237,7 @@ monitor WireLaws {
       Some(one) => one.from != node
     }
   }
-  /// Only what goes on has to be gone on with: what went on in a packet of an older ring is continued on this one.
+  /// Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
   fn goOn(first: Mcasted?, second: Mcasted?): bool =
     goesOn(first) == 0 or second == None or continues(second) == goesOn(first)
   fn goesOn(m: Mcasted?): int = match m {
@@ -266,7 +264,7 @@ monitor WireLaws {
   // ---------------------------------------------------------------- membership
 
   on JoinSent(join) at node {
-    // A ring's sequence is on disk before anybody hears of it, and is one more after each start.
+    // A node stores a ring sequence number before sending it, and increments it at each start.
     assert ringSeqNeverFalls: join.ringSeq >= get(said, node) ?? 0
     assert speaksOfItself: if join.leaving then node not in join.proc and node in join.failed else node in join.proc
     heard(node, join.ringSeq)
@@ -281,9 +279,9 @@ monitor WireLaws {
     let count = size(token.members)
     assert leftForGood: token.ring.seq > get(leftAt, node) ?? -1
     assert lowestIsRep: token.members[0] == token.ring.rep
-    // One set of members for a ring id.
+    // A ring id has one set of members.
     assert oneMembership: w.members == [] or w.members == token.members
-    // The lowest member makes it, and each fills in the entry of its place, one after the other; then once more around.
+    // The lowest member creates the commit token. Each member adds its entry in ring order, and a second rotation follows.
     assert madeByLowest: token.index == 1 and token.hop <= 1 implies node == token.members[0]
     assert byPosition: token.hop >= 1 and turnOf(token.members, token.hop - 1) == node
     assert filledByPosition: token.index == min(token.hop, count)
@@ -306,7 +304,7 @@ monitor WireLaws {
     assert spokenByRep: node == ring.rep
     heard(node, ring.seq)
   }
-  /// A node that has left a ring may still say this of it: it does not know whether the token is held there.
+  /// A node may send this for a ring that it has left, since it does not know whether the token is still held there.
   on HoldCancelSent(ring) at node { assert ofTheRing: mayBeOf(node, watched(ring).members) }
 
   // ---------------------------------------------------------------- what is kept
@@ -315,7 +313,7 @@ monitor WireLaws {
     if get(said, node) ?? -1 < seq { said[node] := seq }
   }
 
-  /// The last 32 rings at most: of one whose members all crashed no join ever tells that it is over.
+  /// Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
   routine know(ring: Ring, w: Watched) {
     if ring not in rings {
       met := met + 1
@@ -327,7 +325,7 @@ monitor WireLaws {
     rings[ring] := w
   }
 
-  /// A ring is over when all its members have left it; of one whose members are not known, its representative.
+  /// Drops each ring that all its members have left. If the members are unknown, the representative alone counts.
   routine forget() {
     rings := {
       r: w
