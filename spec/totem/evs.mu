@@ -490,7 +490,8 @@ machine Evs {
   }
   on SendTogether(before, alone, both, urgent: first) {
     let pending = if first then urgent else queue
-    let next = if last(pending) == Some(before) then append(take(pending, size(pending) - 1), both) else append(pending, alone)
+    let next =
+      if last(pending) == Some(before) then append(take(pending, size(pending) - 1), both) else append(pending, alone)
     if first { urgent := next } else { queue := next }
     wake()
   }
@@ -694,7 +695,7 @@ machine Evs {
   /// all its members have committed to it. A full token with this number therefore belongs to this ring.
   on CommitToken as c in Commit {
     when c.ring.seq == ring.seq else "it belongs to another ring"
-    when c.index == size(c.members) and size(c.entries) == size(c.members) else "the commit token has not completed its first rotation"
+    when c.index == size(c.members) and size(c.entries) == size(c.members) else "the commit token lacks entries"
     enterRecovery(c)
   }
 

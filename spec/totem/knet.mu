@@ -217,7 +217,7 @@ machine Links {
   on GotPing(path, stamp, seq: theirs) {
     emit SendPong(path, stamp)
     let peer = path.peer
-    when not armed(trust(peer)) or stamp > heard[peer].stamp else "an old ping does not show the peer's current sequence number"
+    when not armed(trust(peer)) or stamp > heard[peer].stamp else "the ping is older than the peer's last one"
     if countsAnew(peer, theirs) {
       windows[peer] := Seen(newest: theirs, gaps: [])
       emit Renumbered(peer)

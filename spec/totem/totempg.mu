@@ -6,7 +6,7 @@
 /// each member the ring emits `Delivered`, and the machine emits `Deliver` for each completed message. It also passes the ring's
 /// configurations up as `Transitional` and `Regular`.
 ///
-/// Invariant: a sender's messages arrive whole and without gaps (`unbroken`, in the simulation `ClustersTalk` of corosync/models).
+/// Invariant: messages arrive whole and without gaps (`whole` and `unbroken`, in the simulation `ClustersTalk` of corosync/models).
 ///
 /// The open packet is the last one in the ring's queue. Small messages are added to it until it is sent. A large message starts a new
 /// packet, whereas corosync fills the open one first. The receiver accepts both forms.

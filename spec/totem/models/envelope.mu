@@ -1,16 +1,15 @@
-/// Sessions on a network that belongs to the adversary: it hears everything and delivers it to anybody, in any order, as often
-/// and as late as it likes, or never; it makes up datagrams, but no tag. What was ever sent may come again, to a node in its
-/// next life too.
+/// Models of `Sessions` on a network that an adversary controls. It records every datagram and can deliver it to any node, in any
+/// order, any number of times or never, even after the receiver has restarted. It can forge datagrams, but no authentication tags.
 
 use totem/envelope: Sessions, Nonce, Sealed, Content, Outgoing, Arrived, Rekey, Draw, Drawn, Greet, Seal, Admitted,
   Dropped, Acquainted
 
 message Datagram(sender: Node, key: int, content: Content)
 
-/// A choice of the adversary: something that says to be of this node, and is not.
+/// The adversary forges a datagram that claims to come from this node.
 signal Forge(of: Node)
 
-/// The wire. What goes out is on its way to its receiver, and to all whom the adversary sends it too.
+/// The network. Each datagram goes to its receiver, and to the `others` to which the adversary copies it.
 machine Wiretap {
   config {
     others: set<Node>
@@ -26,7 +25,8 @@ machine Wiretap {
   on Forge(of) { emit Arrived(sender: of, key: 1, content: Data(None)) }
 }
 
-/// What nobody can guess: never the same twice, not in any life. Who has drawn all its numbers challenges nobody any more.
+/// The random number generator. It never repeats a number, even across restarts. A node that has used up its numbers sends no new
+/// challenges.
 machine Chance {
   config {
     /// By node.
@@ -36,7 +36,7 @@ machine Chance {
     drawn: int = 0
   }
   on Draw(purpose) {
-    when drawn < size(config.numbers[self]) else "there are no more in this model"
+    when drawn < size(config.numbers[self]) else "the model's random numbers are used up"
     let value = config.numbers[self][drawn]
     drawn := drawn + 1
     emit Drawn(purpose, value)
@@ -45,7 +45,7 @@ machine Chance {
 
 stack Guarded = Sessions, Wiretap, Chance
 
-/// Sealed between the same sessions, whichever the key, and not before the other.
+/// Tests whether `a` belongs to the same sessions as `b`, under any key, and has at least its counter.
 fn overtook(a: Sealed, b: Sealed): bool = a.counter >= b.counter and a with { key: b.key, counter: b.counter } == b
 
 fn sealedIn(content: Content?): Sealed? = match content {
@@ -53,19 +53,19 @@ fn sealedIn(content: Content?): Sealed? = match content {
   _ => None
 }
 
-/// Who of two knows the other.
+/// Identifies one node's view of one peer.
 type Side = { at: Node, peer: Node }
 
-/// What sealed datagrams promise.
+/// The safety properties of sealed datagrams.
 monitor Promises {
   state {
     sealed: set<Sealed> = {}
     admitted: set<Sealed> = {}
-    /// By node: the sessions of its lives, in their order.
+    /// The sessions of each node's incarnations, in order.
     lives: map<Node, list<Nonce>> = {}
-    /// The session of the peer that was proved last in this life.
+    /// The peer's session that the node's current incarnation proved last.
     known: map<Side, Nonce> = {}
-    /// What arrived and is not decided on yet.
+    /// The datagram that has arrived at each node and is neither admitted nor dropped yet.
     arrived: map<Node, Content> = {}
   }
 
@@ -78,7 +78,7 @@ monitor Promises {
     let all = get(lives, peer) ?? []
     let side = Side(at: node, peer: peer)
     assert itsOwn: session in all
-    // Never an earlier one once a later one was proved.
+    // An earlier session is never proved after a later one.
     assert onwards: match get(known, side) {
       None => true
       Some(last) => last in before(all, session)
@@ -87,7 +87,7 @@ monitor Promises {
   }
 
   on Seal(of) at node {
-    // A nonce of AES-GCM that is used twice under one key gives both texts away, and the key of the tags.
+    // Reusing an AES-GCM nonce under one key exposes both plaintexts and the authentication key.
     assert counterOnce: of not in sealed
     sealed := sealed + { of }
   }
@@ -99,7 +99,7 @@ monitor Promises {
   on Admitted(of) at node {
     assert authentic: of in sealed and of.receiver == node
     assert once: of not in admitted
-    // Of this life of the receiver, and of the latest of the sender that it knows of.
+    // The datagram is for the receiver's current incarnation, and from the latest incarnation of the sender that it knows.
     assert ofThisLife: last(get(lives, node) ?? []) == Some(of.receiving)
     assert ofItsLatest: get(known, Side(at: node, peer: of.sender)) == Some(of.sending)
     admitted := admitted + { of }
@@ -107,7 +107,7 @@ monitor Promises {
   }
   on Dropped(reason) at node {
     match sealedIn(get(arrived, node)) {
-      // What is refused as sent again was here, or others that were here overtook it.
+      // A datagram is refused as a replay only if it, or a later one of its session, was admitted.
       Some(of) where reason == SentAgain => {
         assert onlyAgain: exists a in admitted: overtook(a, of)
       }
@@ -119,7 +119,7 @@ monitor Promises {
   on Greet(receiver) at node { assert toOthers: receiver != node }
 }
 
-/// While no time passes a node greets another of its own accord once in a life.
+/// While no timer fires, each incarnation sends at most one unsolicited `Hello` to each peer.
 monitor Patience {
   state {
     greeted: set<Side> = {}
@@ -133,7 +133,7 @@ monitor Patience {
   on crash at node { greeted := { s for s in greeted where s.at != node } }
 }
 
-/// Two nodes; nobody fails.
+/// Two nodes without crashes.
 model Envelope2 {
   nodes 2 of Guarded {
     Sessions { peers: nodes, keys: [1], width: 2 },
@@ -151,7 +151,7 @@ model Envelope2 {
   expect holds, distinct 8_726
 }
 
-/// And either dies and comes back at once: what it was sent, and what it sent, is still there.
+/// One node restarts, while the datagrams from and to its previous incarnation stay in the network.
 model Envelope2Reboot of Envelope2 {
   nodes { Chance { numbers: { 1: ["1a", "1b", "1c"], 2: ["2a", "2b", "2c", "2d"] } } }
   world {
@@ -161,7 +161,7 @@ model Envelope2Reboot of Envelope2 {
   sometimes again: exists s in Promises.admitted: s.sending == "2c"
   expect holds, distinct 34_533
 }
-/// Twice, and one of them may challenge more often.
+/// There are two restarts, and node 1 has one more random number.
 model Envelope2Reboots of Envelope2 {
   nodes { Chance { numbers: { 1: ["1a", "1b", "1c", "1d"], 2: ["2a", "2b", "2c"] } } }
   world {
@@ -170,7 +170,7 @@ model Envelope2Reboots of Envelope2 {
   }
   expect holds, distinct 75_764
 }
-/// Keys change, and back again, while what was sealed with the old ones is under way.
+/// The keys change and change back, while datagrams under the old keys are in flight.
 model Envelope2Rekey of Envelope2 {
   world {
     operator Forge(of in nodes) at any node <= 0
@@ -179,13 +179,13 @@ model Envelope2Rekey of Envelope2 {
   sometimes changed: exists s in Promises.admitted: s.key == 2
   expect holds, distinct 122_256
 }
-/// No timer fires as long as anything is under way, and something always is.
+/// No timer fires while a datagram is in flight, which is always the case here.
 model Envelope2Patience of Envelope2Reboot {
   world { timers early <= 0 }
   monitors Promises, Patience
   expect holds, distinct 12_928
 }
-/// Three nodes: what is for one of them comes to another.
+/// Three nodes, so that a datagram for one node can reach another.
 model Envelope3 of Envelope2 {
   nodes 3 { Chance { numbers: { 1: ["1a", "1b", "1c"], 2: ["2a", "2b", "2c"], 3: ["3a", "3b", "3c"] } } }
   world {
@@ -198,11 +198,11 @@ model Envelope3 of Envelope2 {
 
 // ---------------------------------------------------------------- liveness
 
-/// A choice of the world: somebody here wants to speak to that node.
+/// Input from the environment: this node has data for that peer.
 signal Insist(peer: Node)
 
-/// Who has much to say, and always more: to whom it does not know, and to whom it believes to know. Its words have a
-/// counter that no window admits, so that they need not be told apart.
+/// An application that always has more data, whether or not the peer's session is proved. Its datagrams have a counter that no window
+/// admits, which keeps them identical and the state space finite.
 machine Insistent {
   state {
     own: Nonce = ""
@@ -225,9 +225,9 @@ machine Insistent {
 
 stack Insisting = Sessions, Wiretap, Chance, Insistent
 
-/// However much is lost, whichever of the two dies, and though only one of them has anything to say: some time or other both
-/// know the session of each other's present life. What is sent again and again arrives some day. Runs in which a node draws
-/// more than four numbers are not judged.
+/// Both nodes eventually prove each other's current session, despite any loss and one restart, and although only one of them sends
+/// data. The model assumes that a datagram which is sent again and again eventually arrives. Runs in which a node draws more than four
+/// numbers are not checked.
 model EnvelopeHeals {
   nodes 2 of Insisting {
     Sessions { peers: nodes, keys: [1] },
@@ -245,7 +245,7 @@ model EnvelopeHeals {
   fair strong deliver, timers, operators
   expect holds, distinct 146_038
 }
-/// Nothing is lost and everything may come again, for ever, as far as four numbers go.
+/// No datagram is lost, and each may be replayed for ever. The bound of four numbers still applies.
 model EnvelopeHealsReplayed of EnvelopeHeals {
   world {
     links soup, duplicating

@@ -1,6 +1,6 @@
-/// Rings of three and four members that are formed already: what can happen to them. Forming a ring of three nodes in every order of
-/// its messages is more than a search gets through; so these begin where a calm way from the start of all nodes has brought
-/// them, the token on its way, and go on in every order from there. The token is never held here, since it moves all the time.
+/// Models of rings with three and four members that are already formed. An exhaustive search of ring formation with three nodes is too
+/// large, so these models begin after one fault-free formation, with the token in flight, and explore every order from there. The
+/// token is never held.
 
 use totem/models/ring-rules: RingRules
 use totem/models/evs: RingIds
@@ -16,7 +16,7 @@ model Formed of RingRules {
   }
   monitors RingIds, ExtendedSynchrony
   begins formed: forall n in nodes: n.phase == Operational and size(n.members) == 3
-  /// The ring has the sequence 13 when it is formed, and the next one that somebody mints has 17.
+  /// The formed ring has sequence number 13, and the next ring has 17.
   within rings: forall n in nodes: n.heardSeq <= 17
   within hops: forall n in nodes: n.myHop <= 24
   sometimes heard: forall n in nodes: n.Evs.delivered >= 1
@@ -24,7 +24,7 @@ model Formed of RingRules {
 model Formed3 of Formed {
   expect holds, distinct 67_772
 }
-/// Two messages, and three: of one member, or of several.
+/// Two or three messages, from one member or several.
 model Formed3Two of Formed3 {
   world {
     operator Say at any node <= 2
@@ -40,14 +40,14 @@ model Formed3Three of Formed3 {
   sometimes heard: forall n in nodes: n.Evs.delivered >= 1
   expect holds, distinct 350_164
 }
-/// One datagram comes twice.
+/// One datagram is duplicated.
 model Formed3Duplicating of Formed3 {
   world {
     links datagram, duplicating <= 1
   }
   expect holds, distinct 1_611_447
 }
-/// A member dies and is back at once: the next ring is formed while what was said on this one is under way.
+/// A member restarts at once, so the next ring forms while messages of this one are in flight.
 model Formed3Reboot of Formed3 {
   world {
     links stream
@@ -56,7 +56,7 @@ model Formed3Reboot of Formed3 {
   within hops: forall n in nodes: n.myHop <= 14
   expect holds, distinct 682_148
 }
-/// A member dies: the others go on without it, with the same messages.
+/// A member crashes. The others continue without it, and deliver the same messages.
 model Formed3Crash of Formed3 {
   world {
     links stream
@@ -67,7 +67,7 @@ model Formed3Crash of Formed3 {
 }
 // ---------------------------------------------------------------- safe delivery
 
-/// Three are parted when one knows that all have a message, and the sender is with it.
+/// Three members are partitioned while a message is known to be safe only in the sender's partition.
 model Safe3Split of Formed {
   nodes { Evs { safe: true } }
   world {
@@ -77,7 +77,7 @@ model Safe3Split of Formed {
   within hops: forall n in nodes: n.myHop <= 18
   sometimes told: exists n in nodes: n.Evs.delivered >= 1
 }
-/// A member dies when of the others one knows that all have its message, or none does.
+/// A member crashes while one or none of the others knows that its message is safe.
 model Safe3Crash of Formed3Crash {
   nodes { Evs { safe: true } }
   within hops: forall n in nodes: n.myHop <= 16
@@ -110,12 +110,12 @@ model Formed4Duplicating of Formed4 {
 
 // ---------------------------------------------------------------- until the ring breaks
 
-/// A token that comes again counts as a visit of an idle ring: here a fifth one is as good as any number, where a hundred are told
-/// apart above. With a hundred `Formed3Lossy` does not end, of fifteen million states.
+/// A duplicate token counts as an idle visit. These models cap that count at five instead of a hundred, with which `Formed3Lossy` had
+/// not finished after fifteen million states.
 model FormedIdle of Formed {
   nodes { Evs { seqnoUnchanged: 4 } }
 }
-/// One datagram is lost, a message or the token: it is sent again, as long as nobody gathers.
+/// One message or token is lost and retransmitted. The search stops where a node enters Gather.
 model Formed3Lossy of FormedIdle {
   world {
     links datagram, lossy <= 1
@@ -124,7 +124,7 @@ model Formed3Lossy of FormedIdle {
   within hops: forall n in nodes: n.myHop <= 16
   expect holds, distinct 372_640
 }
-/// A timer fires early: the ring is given up although nothing is wrong, up to where the next one is minted.
+/// A timer fires early, so a healthy ring is abandoned. The search stops where the next ring id is created.
 model Formed3Late of FormedIdle {
   world {
     links stream
@@ -134,7 +134,7 @@ model Formed3Late of FormedIdle {
   within hops: forall n in nodes: n.myHop <= 12
   expect holds, distinct 865_316
 }
-/// The network falls in two, with nothing said: up to where each part mints a ring.
+/// The network splits in two, and no messages are sent. The search stops where a partition creates a ring id.
 model Formed3Split of FormedIdle {
   world {
     links stream
@@ -146,7 +146,7 @@ model Formed3Split of FormedIdle {
   sometimes heard: exists n in nodes: n.phase == Gather and size(n.failed) >= 1
   expect holds, distinct 163_005
 }
-/// One of four members dies, with nothing said: up to where the others mint a ring.
+/// One of four members crashes, and no messages are sent. The search ends at the bound on hops.
 model Formed4Crash of FormedIdle {
   nodes 4
   begins formed: forall n in nodes: n.phase == Operational and size(n.members) == 4
@@ -160,9 +160,9 @@ model Formed4Crash of FormedIdle {
   expect holds, distinct 230_936
 }
 
-// ---------------------------------------------------------------- what does not end
+// ---------------------------------------------------------------- searches that do not finish
 
-/// The same with a message, and on to the next ring: `.ci/nightly` searches these as deep as it gets.
+/// Loss and partition with one message, continued into the next ring. `.ci/nightly` searches these models as deep as its time allows.
 model Formed3LossyOn of FormedIdle {
   world {
     links datagram, lossy <= 1

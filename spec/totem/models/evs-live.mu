@@ -1,11 +1,11 @@
-/// Ring formation: whatever went wrong before, nodes that are up and hear each other come to be in one ring, of just themselves.
+/// Liveness of ring formation: after any faults, the nodes that are up and connected form one ring of exactly those nodes.
 ///
-/// Of runs in which every message arrives some day and every timer that is armed again and again goes off some day, once the faults
-/// are used up. Timers are fair in the strong sense, since here they fire only while nothing is under way: a node whose
-/// consensus timeout never comes, as some join always is, exists in these models and not in time. The hop count of
-/// a working ring grows without end, so no fair behaviour stays within the bounds, and the verdict is `vacuous`. The models
-/// therefore show only that there is no livelock or deadlock without a ring within the bounds; the mutant `WaitsForTheDead`
-/// has one. The simulations check how soon rings form (`Timely`, `Settles`).
+/// The models assume that, after the last fault, every message eventually arrives and every repeatedly armed timer eventually fires.
+/// Timers need strong fairness, because here they fire only while no message is in flight: otherwise a stream of joins could postpone
+/// the consensus timeout for ever, which real time rules out. The hop count of a working ring grows without bound, so no fair
+/// behaviour stays within the bounds, and the verdict is `vacuous`. The models therefore show only that there is no livelock or
+/// deadlock without a ring within the bounds; the mutant `WaitsForTheDead` has one. The simulations check how soon rings form
+/// (`Timely`, `Settles`).
 
 use totem/models/ring-rules: Membership, RingRules
 use totem/models/evs: RingIds, Evs2, Evs2Lossy, Evs2Duplicating, Evs2Crash, Evs2Split
@@ -30,21 +30,21 @@ model Live2Duplicating of Evs2Duplicating {
   fair strong timers
   expect vacuous, distinct 242_323
 }
-/// Also while a node is down: the other one is a ring by itself.
+/// While one node is down, the other forms a ring by itself.
 model Live2Crash of Evs2Crash {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
   expect vacuous, distinct 269_202
 }
-/// And while the network is split, and once it has healed.
+/// Rings form both while the network is split and after it has healed.
 model Live2Split of Evs2Split {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
   expect vacuous, distinct 1_608_691
 }
-/// A ring of three one of whose members dies, at any instant and in the middle of what it does.
+/// One member of a ring of three crashes at any point, even within a step.
 model Live3Crash of RingRules {
   nodes 3 { seqnoUnchanged: 100 }
   world {

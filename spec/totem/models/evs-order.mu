@@ -1,15 +1,15 @@
-/// Order and recovery: members say things while rings form, break and merge. The properties of extended virtual synchrony
-/// (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual ExtendedSynchrony", 1994) as a monitor over what every node is told.
+/// Models of ordering and recovery: members multicast while rings form, break and merge. A monitor checks each node's deliveries
+/// against the properties of extended virtual synchrony (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual Synchrony", 1994).
 
 use totem/types: Ring, Mcasted, Send, Delivered, Moved, Installed, SyncDone
 use totem/evs: Evs, Sequenced
 use totem/models/ring-rules: RingRules
 use totem/models/evs: RingIds
 
-/// A choice of the world: this node has something to say.
+/// Input from the environment: this node multicasts a message.
 signal Say
 
-/// A service that says what it is told to, once its ring has all members, and has nothing to synchronise.
+/// A service that multicasts on request once its ring has all members. It has no state to synchronise.
 machine Talker {
   config {
     all: set<Node>
@@ -29,26 +29,26 @@ machine Talker {
   }
 }
 
-/// Where a message is in the order of all.
+/// Identifies a message by its ring and sequence number.
 type Place = { ring: Ring, seq: int }
 /// Two regular configurations with a transitional one between them.
 type Passage = { old: Ring, came: set<Node>, new: Ring }
-/// What was delivered, so many of it in the regular configuration and the rest in the transitional one.
+/// The delivered messages. The first `regular` of them belong to the regular configuration, and the rest to the transitional one.
 type Heard = { all: list<Place>, regular: int }
 
 monitor ExtendedSynchrony {
   state {
-    /// What was given a place, by whom, and its text.
+    /// Every message that has received a sequence number.
     placed: map<Place, Mcasted> = {}
-    /// By node: its last regular configuration, the transitional one after it, and what it was told in both.
+    /// By node: its last regular configuration, the transitional one after it, and the messages delivered in both.
     regular: map<Node, Ring> = {}
     came: map<Node, set<Node>> = {}
     told: map<Node, list<Place>> = {}
-    /// By node, how much of that in the regular one, once it is over.
+    /// By node: how many of those messages were delivered in the regular configuration, once that has ended.
     regularly: map<Node, int> = {}
-    /// What was delivered on the way from one regular configuration to the next, by whoever went it first.
+    /// The messages delivered in each configuration change, by the first node that completed it.
     passages: map<Passage, Heard> = {}
-    /// What somebody was told as safe in a regular configuration.
+    /// The messages that some node has delivered as safe in a regular configuration.
     safely: set<Place> = {}
   }
 
@@ -65,7 +65,7 @@ monitor ExtendedSynchrony {
     assert inConfiguration: get(regular, node) == Some(of.ring)
     assert once: place not in before
     assert ordered: no p in toSet(before): p.seq > place.seq
-    // In a regular configuration nothing that anybody said before is left out.
+    // Delivery in a regular configuration has no gaps.
     assert complete:
       node in came
         or forall p, m in placed: p.ring == of.ring and p.seq < of.seq implies m.body is Old(_) or p in before
@@ -82,10 +82,11 @@ monitor ExtendedSynchrony {
     let before = get(told, node) ?? []
     if get(regular, node) is Some(old) {
       let along = get(came, node) ?? {}
-      // Who said something heard it, unless it died.
+      // A node delivers its own messages, unless it crashes.
       assert selfDelivered:
         forall p, m in placed: p.ring == old and m.from == node implies m.body is Old(_) or p in before
-      // What one member was told as safe, every member hears in that configuration or right behind it, unless it dies.
+      // If one member delivers a message as safe, every member that does not crash delivers it in that regular configuration or in the
+      // following transitional one.
       assert safeForAll: forall p in safely: p.ring == old implies p in before
       let passage = Passage(old: old, came: along, new: ring)
       let heard = Heard(all: before, regular: get(regularly, node) ?? 0)
@@ -99,7 +100,7 @@ monitor ExtendedSynchrony {
     came := came - { node }
     regularly := regularly - { node }
     told[node] := []
-    // Of rings that nobody is in any more nothing is asked again.
+    // The history of rings that have no member left is dropped.
     let rings = { r for n, r in regular }
     placed := { p: m for p, m in placed where p.ring in rings }
     passages := { p: b for p, b in passages where p.new in rings or p.old in rings }
@@ -131,7 +132,7 @@ model Order2 of RingRules {
   expect holds, distinct 689_733
 }
 
-/// One datagram is lost; what it was is sent again.
+/// One datagram is lost and retransmitted.
 model OrderLossy of Order2 {
   world {
     links datagram, lossy <= 1
@@ -139,7 +140,7 @@ model OrderLossy of Order2 {
   }
   expect holds, distinct 2_604_373
 }
-/// The ring breaks while messages are under way: both sides deliver what they can, and the same if they go on together.
+/// The ring splits while messages are in flight. Nodes that move to the next ring together deliver the same messages.
 model OrderSplit of Order2 {
   world {
     partitions <= 1
@@ -147,7 +148,7 @@ model OrderSplit of Order2 {
   }
   expect holds, distinct 2_082_066
 }
-/// A member dies, and comes back.
+/// A member crashes and restarts.
 model OrderCrash of Order2 {
   world {
     crashes <= 1
@@ -156,7 +157,7 @@ model OrderCrash of Order2 {
   }
   expect holds, distinct 986_733
 }
-/// The token is lost although it is only late: the ring is formed anew, with what the old one owes.
+/// The token times out although it is only late. The ring forms again and recovers the old ring's messages.
 model OrderLate of Order2 {
   world {
     timers early <= 1
@@ -165,7 +166,7 @@ model OrderLate of Order2 {
   expect holds, distinct 3_484_407
 }
 
-/// Every message is safe: a member is told once it knows that all have it, two rotations later.
+/// Every message is safe: a member delivers it two rotations later, once it knows that all members have it.
 model Safe2 of Order2 {
   nodes { Evs { safe: true } }
   world {
@@ -174,7 +175,7 @@ model Safe2 of Order2 {
   expect holds, distinct 357_853
 }
 
-/// Three members with more to say and more that can go wrong: for `muster simulate`, since a search does not end.
+/// Three members with more messages and more faults. The model is for `muster simulate`, since it is too large to search.
 model OrderChaos of RingRules {
   nodes 3 of Talking {
     Evs { peers: nodes, seqnoUnchanged: 1, missCount: 1, failToReceive: 6, maxMessages: 2, window: 4 },
@@ -191,7 +192,7 @@ model OrderChaos of RingRules {
   monitors RingIds, ExtendedSynchrony
 }
 
-/// The same of two.
+/// The same model with two members.
 model OrderChaos2 of OrderChaos {
   nodes 2 { Evs { seqnoUnchanged: 0 } }
   world {

@@ -7,7 +7,7 @@ use totem/models/ring-rules: RingRules
 /// From `muster conform`: the node starts without its persistent state, or with an older copy of it.
 signal StateLost
 
-/// A ring id is minted once and means one set of members; a node's rings only rise, across crashes too.
+/// A ring id is created once and has one set of members. A node's ring sequence numbers rise, even across crashes.
 monitor RingIds {
   state {
     members: map<Ring, set<Node>> = {}
@@ -19,7 +19,7 @@ monitor RingIds {
     members[ring] := installed
     last[node] := ring.seq
   }
-  /// Both rest on the stored ring sequence number.
+  /// Both properties depend on the stored ring sequence number.
   on StateLost at node {
     last := last - { node }
     members := { ring: nodes for ring, nodes in members where ring.rep != node }
@@ -54,7 +54,7 @@ model Evs2Lossy of Evs2 {
   expect holds, distinct 426_251
 }
 
-/// One datagram comes twice.
+/// One datagram is duplicated.
 model Evs2Duplicating of Evs2 {
   world {
     links datagram, duplicating <= 1
@@ -68,13 +68,13 @@ model Evs2Crash of Evs2 {
   expect holds, distinct 269_202
 }
 
-/// A node dies and is back at once, while its old messages are still under way.
+/// A node restarts at once, while its old messages are still in flight.
 model Evs2Reboot of Evs2 {
   world { reboots <= 1 }
   expect holds, distinct 487_484
 }
 
-/// The network falls in two and heals.
+/// The network splits in two and heals.
 model Evs2Split of Evs2 {
   world { partitions <= 1 }
   sometimes apart: exists n in nodes: n.phase == Operational and n.members == { n.id } and not healed
@@ -83,7 +83,7 @@ model Evs2Split of Evs2 {
 
 // ---------------------------------------------------------------- joins that are late
 
-/// No join makes anybody leave a ring of all nodes that all of them are on: it was said before.
+/// Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale.
 monitor Kept {
   state {
     all: set<Node> = {}
@@ -107,7 +107,7 @@ monitor Kept {
   }
 }
 
-/// The token is never held, so that a join may be under way all the time that a ring is formed.
+/// The token is never held, so that a join can stay in flight throughout the formation of a ring.
 model Evs2Late of Evs2 {
   nodes { seqnoUnchanged: 100 }
   monitors RingIds, Kept

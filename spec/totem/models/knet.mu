@@ -1,5 +1,5 @@
-/// Two nodes over knet. Node 1 says numbered things to node 2, while datagrams are lost, a link is cut, or a node restarts.
-/// Timers go off in any order, but only while nothing is under way: a datagram is faster than a ping interval.
+/// Models of two nodes over knet. Node 1 sends numbered messages to node 2, while datagrams are lost, a link is cut, or a node
+/// restarts. Timers fire in any order, but only while no datagram is in flight, since a datagram is faster than a ping interval.
 
 use totem/knet: Links, PathMtu, Rekeying, Path, LinkOptions, Submit, Carry, GotData, Accepted, Discarded, SendPing,
   GotPing, SendPong, GotPong, LinkUp, LinkDown, SendProbe, GotProbe, SendProbeReply, GotProbeReply, KeyLoaded, KeyUsed,
@@ -13,11 +13,11 @@ signal Utter
 signal Unplug(link: int)
 signal Replug(link: int)
 signal Plugged
-/// A message has left over so many links that work; one has reached the other node.
+/// `Uttered`: a message was sent over this many working links. `Reached`: a copy has arrived at the other node.
 signal Uttered(copies: int)
 signal Reached(id: int)
 
-/// The host and its cables: signals to datagrams and back.
+/// Models the host and its cables. It converts signals to datagrams and back.
 machine Cables {
   durable {
     uttered: int = 0
@@ -72,9 +72,10 @@ monitor Deliveries {
     delivered: set<int> = {}
     /// The links that node 2 has up.
     links: set<int> = {}
-    /// A message left over no link that works.
+    /// A message was sent, but over no working link.
     wasted: bool = false
-    /// Node 2 has had a ping with a number since node 1 last sent; node 1 restarted without that.
+    /// `told`: node 2 has received a ping with a non-zero number since node 1's last message. `unnoticed`: node 1 restarted before
+    /// that.
     told: bool = true
     unnoticed: bool = false
     lost: bool = false
@@ -120,7 +121,7 @@ const plainLink: LinkOptions = LinkOptions(
 const oneLink: map<int, LinkOptions> = { 0: plainLink }
 const twoLinks: map<int, LinkOptions> = { 0: plainLink, 1: plainLink }
 
-/// One link that loses, doubles and reorders.
+/// One link loses, duplicates and reorders datagrams.
 model KnetLossy {
   nodes talker: 1 of Linked { Links { peers: { 2 }, links: oneLink, tries: 1, lastChance: 1 } }
   nodes hearer: 1 of Linked { Links { peers: { 1 }, links: oneLink, tries: 1, lastChance: 1 } }
@@ -160,7 +161,7 @@ model KnetWraps of KnetLossy {
   expect holds, distinct 8_853
 }
 
-/// Either node restarts. What is under way keeps its order.
+/// Either node restarts. Datagrams in flight keep their order.
 model KnetRestart of KnetLossy {
   world {
     links stream
@@ -171,13 +172,13 @@ model KnetRestart of KnetLossy {
   expect holds, distinct 18_829
 }
 
-/// A life that ends before any ping has told of its messages looks like the next one, whose first messages are lost.
+/// If a node restarts before any ping has reported its messages, the peer misses the restart and discards its first new messages.
 model KnetShortLife of KnetRestart {
   always noneLostAtAll: not Deliveries.lost
   expect violated noneLostAtAll in 11 steps
 }
 
-/// A copy that outlasts a restart is delivered again: frames name no session, as those of `totem/envelope.mu` do.
+/// A duplicate that arrives after a restart is delivered again. Unlike those of `totem/envelope`, knet's frames carry no session.
 model KnetReplay of KnetLossy {
   world {
     links datagram, duplicating <= 1
@@ -207,7 +208,7 @@ model KnetActive {
   expect holds, distinct 9_904
 }
 
-/// One link at a time: what leaves before the cut is noticed is lost, and nothing after that.
+/// One link is used at a time. Messages are lost only between the cut and its detection.
 model KnetPassive of KnetActive {
   nodes talker { Links { mode: Passive } }
   nodes hearer { Links { mode: Passive } }
@@ -233,7 +234,7 @@ monitor OnlyOverLinksThatAreUp {
   }
 }
 
-/// A link wants two pongs, and one datagram is lost. Whatever went before, a link that works is up before its fifth ping.
+/// A link needs two pongs, and one datagram is lost. After any earlier faults, a working link is up before its fifth ping.
 model KnetComesUp {
   nodes talker: 1 of Linked {
     Links { peers: { 2 }, links: { 0: plainLink with { pongCount: 1 } }, tries: 1, lastChance: 1 }
@@ -283,7 +284,7 @@ message KnetProbe(bytes: int)
 message KnetProbeReply(bytes: int)
 signal Narrow(bytes: int)
 
-/// The path from node 1 to node 2, which drops what is too large without a word.
+/// The path from node 1 to node 2, which silently drops oversized packets.
 machine Bottleneck {
   state {
     width: int = 8
@@ -329,7 +330,7 @@ message KnetSealed(generation: int, spare: bool)
 signal ReadKey
 signal Unopened
 
-/// Seals and opens as the host does. A `spare` datagram is the second copy of a ping, which may be of no use.
+/// Encrypts and decrypts as the host does. A `spare` datagram is the second copy of a ping, which the peer may be unable to decrypt.
 machine Keyholder {
   config {
     peer: Node
@@ -374,7 +375,7 @@ monitor Opens {
   on Unopened at node { assert noGap: false }
 }
 
-/// Each node reads two new keys, whenever it likes.
+/// Each node loads two new keys, at any time.
 model KnetRekey {
   nodes one: 1 of Keyed { Keyholder { peer: 2 } }
   nodes two: 1 of Keyed { Keyholder { peer: 1 } }

@@ -1,5 +1,5 @@
-/// Drills of single rules of the ring. In `Storm` and its like something else makes up for each of them: services that greet
-/// in every new ring, the look for others, the timeouts of those who noticed first. Here it does not.
+/// Simulations that isolate single rules of the ring. In `Storm` and similar models other mechanisms mask a fault in these rules: the
+/// services' messages on each new ring, merge detection, and other nodes' timeouts.
 
 use totem/types: Ring, Installed, Delivered
 use totem/evs: GatherEntered, Sequenced
@@ -7,8 +7,8 @@ use totem/models/ring-rules: Membership, FlowRules
 use totem/models/evs: RingIds
 use totem/models/simulated: Tick, Say, Timely, Calm, Chatting, Drizzle
 
-/// Nodes die and are back at once, with nothing to say, and the ring does not look for others: their joins alone let them in. What
-/// they know is less than what the ring knows, so that nothing in those joins is news.
+/// Nodes restart at once and send no messages, and merge detection is slow, so only their joins can bring them back into the ring.
+/// Those joins add nothing to the sets of the ring's members.
 model Reboots of FlowRules {
   nodes 4 { token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, merge: 5s }
   world {
@@ -19,7 +19,7 @@ model Reboots of FlowRules {
   monitors RingIds, Timely, Calm
 }
 
-/// With whom each node was on its ring before, and is on this one.
+/// Records each node's previous and current membership.
 monitor Mates {
   state {
     before: map<Node, set<Node>> = {}
@@ -34,8 +34,8 @@ monitor Mates {
 fn parted(before: map<Node, set<Node>>, now: map<Node, set<Node>>, a: Node, b: Node): bool =
   b in get(before, a) ?? {} and b not in get(now, a) ?? { b }
 
-/// One node does not hear one other, and no two of a ring are parted that all hear each other: whom a stranger accuses, as it
-/// does not hear them, is no worse for that. (There is one cut: what was connected is, as long as it lasts.)
+/// One link is cut in one direction. A ring whose members are all connected must not split, even if a node outside it lists one of
+/// them as failed. There is only one cut, so the connectivity does not change while it lasts.
 model OneCut of Reboots {
   nodes 4 of Membership { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms }
   world {
@@ -52,7 +52,7 @@ model OneCut of Reboots {
             c.id in get(Mates.before, a.id) ?? {} and d.id in get(Mates.before, a.id) ?? {} implies connected(c, d)
 }
 
-/// A death is noticed by every member, or told to it, once the token has been away for its timeout.
+/// After a crash, every member enters Gather soon after the token timeout, by its own timer or by another member's join.
 monitor Notice {
   state {
     gathered: set<Node> = {}
@@ -70,28 +70,28 @@ model Deaths of Reboots {
   monitors RingIds, Notice
 }
 
-/// What the representative lacks it has soon. It asks at its second visit, when the ring is idle for it, and that token is the one
-/// which it would hold.
+/// The representative soon receives a message that it missed. It requests the message at its second visit, when the ring looks idle
+/// and it would otherwise hold the token.
 monitor Asking {
   state {
     ring: Ring? = None
     rep: Node? = None
-    /// How many ticks ago what it has yet to hear was said.
+    /// For each message that the representative has not delivered yet, the ticks since it was sent.
     lacks: map<int, int> = {}
   }
   on Installed(ring: installed, members) at node {
-    when node == min(members) else "it is the representative that counts"
+    when node == min(members) else "only the representative is checked"
     ring := Some(installed)
     rep := Some(node)
     lacks := {}
   }
   on GatherEntered at node { lacks := {} }
   on Sequenced(of) at node {
-    when ring == Some(of.ring) else "of a ring that it is not on yet, or no more"
+    when ring == Some(of.ring) else "the message is not of the representative's ring"
     lacks[of.seq] := 0
   }
   on Delivered(of) at node {
-    when rep == Some(node) else "the others ask a round later"
+    when rep == Some(node) else "only the representative's deliveries are checked"
     lacks := lacks - { of.seq }
   }
   on Tick at node {

@@ -1,5 +1,5 @@
-/// Drills: whole clusters through minutes of faults, on clocks that run as on real nodes. They prove nothing; what they show in time
-/// (that a ring forms again soon, that it stays when nothing happens) no untimed search can say.
+/// Timed simulations of whole clusters through minutes of faults. They are not exhaustive, but they check timing properties that an
+/// untimed search cannot: a ring forms again soon, and it stays up while no fault occurs.
 
 use totem/types: Ring, Leave, Send, Delivered, Moved, Installed, SyncDone
 use totem/evs: Evs, GatherEntered
@@ -7,16 +7,16 @@ use totem/models/ring-rules: FlowRules
 use totem/models/evs: RingIds
 use totem/models/evs-order: ExtendedSynchrony
 
-/// What was done to the cluster last.
+/// The last fault or repair applied to the cluster.
 type Disturbance = Boots | Dies | Leaves | Splits | Cuts | Pauses | Heals | Resumes
-/// Ten times a second, and whenever something is done: how long that is ago, what it was, and who should be in one ring now. Of
-/// nodes that hear others only one way, or that are paused, nothing is expected.
+/// Emitted ten times a second and at each disturbance. It gives the time since the last disturbance, its kind, and the sets of nodes
+/// that should each form one ring. Paused nodes, and nodes with one-way connectivity, are in no set.
 signal Tick(quiet: duration, last: Disturbance, parts: list<set<Node>>)
-/// Somebody has something to say.
+/// Input from the environment: this node multicasts a message.
 signal Say
 
-/// An application above a service that synchronises itself: in a new ring every member says hello, and only when all did the
-/// application's messages (their numbers begin at 1) go on.
+/// An application above a service that synchronises. On each new ring every member multicasts a greeting (`Note` 0). The application's
+/// messages, which are numbered from 1, resume only after all greetings are delivered.
 machine Chatter {
   state {
     ring: Ring = Ring(rep: self, seq: 0)
@@ -33,13 +33,13 @@ machine Chatter {
     emit Send(body: Plain(Note(id: 0)), urgent: true)
   }
   on Delivered(of) {
-    when of.body == Plain(Note(id: 0)) else "of the application"
+    when of.body == Plain(Note(id: 0)) else "it is an application message"
     greeted := greeted + { of.from }
-    when synchronising and members subset greeted else "more are to come, or all is said"
+    when synchronising and members subset greeted else "greetings are missing, or synchronisation is already complete"
     synchronising := false
     emit SyncDone(ring)
   }
-  /// As corosync's own API, it takes nothing while services are synchronised. What it took before may wait for the next ring.
+  /// Like corosync's API, it refuses messages during synchronisation. Messages accepted earlier may wait for the next ring.
   on Say {
     when not synchronising else "services come first"
     said := said + 1
@@ -47,7 +47,7 @@ machine Chatter {
   }
 }
 
-/// Services come first: nothing of an application is delivered in a ring before every member has said hello in it.
+/// No application message is delivered on a ring before the greetings of all its members.
 monitor ServicesFirst {
   state {
     members: map<Node, set<Node>> = {}
@@ -57,7 +57,7 @@ monitor ServicesFirst {
     members[node] := all
     greeted[node] := {}
   }
-  /// What comes after belongs to the old ring still.
+  /// Deliveries in the transitional configuration still belong to the old ring.
   on Moved at node { members := members - { node } }
   on Delivered(of) at node {
     match of.body {
@@ -71,7 +71,7 @@ monitor ServicesFirst {
   on crash at node { members := members - { node } }
 }
 
-/// Each of these parts in one ring, and nobody else in it.
+/// Tests whether each of these sets of nodes has installed one ring of exactly its members.
 fn together(parts: list<set<Node>>, rings: map<Node, Ring>, members: map<Node, set<Node>>): bool =
   forall part in parts: forall n in part: get(members, n) == Some(part) and get(rings, n) == get(rings, min(part))
 
@@ -80,12 +80,12 @@ monitor Timely {
   state {
     rings: map<Node, Ring> = {}
     members: map<Node, set<Node>> = {}
-    /// How long nothing was done to the cluster, as of the last tick, and whether it was whole then.
+    /// The time since the last disturbance, and whether the expected rings had formed, both as of the last tick.
     quiet: duration = 0s
     whole: bool = false
   }
-  /// Who comes or goes says so, and is answered at once. Whoever says nothing is noticed by the timeouts of token and consensus
-  /// and found again by the next look for others; nodes that lose one and find another at once may take two rounds of that.
+  /// Returns the deadline for forming rings. A node that starts or leaves cleanly announces that at once. A lost node is detected by
+  /// the token and consensus timeouts, and found again by merge detection. A simultaneous loss and merge may take two such rounds.
   fn soon(last: Disturbance): duration = match last {
     Boots => 300ms
     Leaves => 900ms
@@ -102,7 +102,7 @@ monitor Timely {
     members[node] := all
   }
   on GatherEntered at node {
-    // What was done less than two seconds ago may be noticed only now.
+    // A disturbance may take up to two seconds to be detected.
     assert stays: not whole or quiet < 2s
   }
   on crash at node {
@@ -112,7 +112,7 @@ monitor Timely {
   }
 }
 
-/// Some time or other, after all that was done, there is one ring of all who are up again.
+/// Ten seconds after the last disturbance, the expected rings have formed.
 monitor Settles {
   state {
     rings: map<Node, Ring> = {}
@@ -129,8 +129,8 @@ monitor Settles {
   }
 }
 
-/// Nodes that are forming a ring tell each other what is new, and no more: between two ticks none begins to gather fifty
-/// times. Two who answer each other whatever they hear never stop, and no timeout of theirs ever ends.
+/// Detects a livelock of joins: no node may enter Gather fifty times between two ticks. Two nodes that answer each other's every join
+/// never stop, and keep restarting their timeouts.
 monitor Calm {
   state {
     gathered: map<Node, int> = {}
@@ -142,12 +142,12 @@ monitor Calm {
   on Tick at node { gathered := {} }
 }
 
-/// Who is said to have come along from a node's last ring into the next one was in that very ring until then.
+/// A transitional configuration holds exactly those members of the new ring that come from the node's previous ring.
 monitor Companions {
   state {
     last: map<Node, Ring> = {}
     came: map<Node, set<Node>> = {}
-    /// By new ring, where its members came from, as far as they are in it already.
+    /// By new ring: the previous ring of each member that has installed it.
     origins: map<Ring, map<Node, Ring>> = {}
   }
   on Moved(members) at node { came[node] := members }
@@ -168,14 +168,14 @@ monitor Companions {
   }
 }
 
-/// Who gave up, since what the others have does not reach it, is in a ring of its own before it is with anybody again: what it
-/// lacks is then of an old ring, and nobody waits for it. The others go on at once without it, and find it again.
+/// A node that failed to receive installs a ring of its own before it rejoins the others. Its missing messages then belong to an old
+/// ring, and stall no member. The others continue without it at once, and merge with it soon.
 monitor Resigned {
   state {
     all: set<Node> = {}
     members: map<Node, set<Node>> = {}
     gaveUp: set<Node> = {}
-    /// How often in a row the clock found them apart after somebody had given up.
+    /// `apart` counts the consecutive ticks at which the nodes were still separated after a failure to receive.
     parted: bool = false
     apart: int = 0
   }
@@ -200,7 +200,7 @@ monitor Resigned {
 
 stack Chatting = Evs, Chatter
 
-/// All faults at once, often before the last is over.
+/// All kinds of fault occur, often before the cluster has recovered from the previous one.
 model Storm of FlowRules {
   nodes 4 of Chatting {
     Evs { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, failToReceive: 60 }
@@ -218,7 +218,7 @@ model Storm of FlowRules {
   monitors RingIds, ExtendedSynchrony, Companions, ServicesFirst, Settles, Calm
 }
 
-/// One thing at a time, on a network that loses nothing: how soon there is a ring again.
+/// One fault occurs at a time, on a lossless network. The model checks how soon a ring forms again.
 model Steps of Storm {
   world {
     links datagram, delay 0s .. 2ms
@@ -232,7 +232,7 @@ model Steps of Storm {
   monitors RingIds, ExtendedSynchrony, ServicesFirst, Timely, Calm
 }
 
-/// Nothing but a datagram lost now and then, and much to say: the ring stays.
+/// The only faults are occasional loss and duplication of datagrams. The ring must stay up.
 model Drizzle of Storm {
   nodes { Evs { seqnoUnchanged: 5, failToReceive: 12 } }
   world {
@@ -247,7 +247,7 @@ model Drizzle of Storm {
   monitors RingIds, ExtendedSynchrony, Companions, ServicesFirst, Timely
 }
 
-/// Much to say, much lost, and the ring breaks every other second: what recovery owes is put to the test.
+/// Heavy traffic, heavy loss and a membership change about every two seconds put recovery under load.
 model Squall of Storm {
   world {
     links datagram, lossy <= 3_000, duplicating <= 100, delay 0s .. 20ms
@@ -262,8 +262,8 @@ model Squall of Storm {
   monitors RingIds, ExtendedSynchrony, Companions, ServicesFirst
 }
 
-/// Nodes that give up at the third visit that finds them without a message, and ask for it at the tenth: each message that is
-/// lost drives one out, and nothing else goes wrong until it is back.
+/// Nodes fail to receive at the third visit without a message, but would request it only at the tenth. Each lost message therefore
+/// drives a node out of the ring. No other fault occurs until it is back.
 model Deaf of Drizzle {
   nodes { Evs { token: 3s, consensus: 3600ms, seqnoUnchanged: 3, missCount: 10, failToReceive: 2 } }
   world {

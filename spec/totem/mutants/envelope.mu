@@ -1,28 +1,28 @@
-/// Faults that a handshake against replay may have: an adversary who can forge nothing gets admitted what it heard, a counter is
-/// used twice, or two nodes never meet again.
+/// Faults in the replay protection. They let an adversary who cannot forge tags replay a datagram, reuse a counter, or keep two nodes
+/// from ever completing the handshake.
 
 use totem/envelope: Sessions
 use totem/models/envelope: Envelope2, Envelope2Patience, Envelope2Reboot, Envelope2Rekey, EnvelopeHeals
 
-/// A session is believed without proof: a greeting of an earlier life is as good as one of this life.
+/// A session is accepted without proof, so a `Hello` from an earlier incarnation counts as current.
 mutant BelievesGreetings of Sessions on Envelope2Reboot {
   change `if answer is Some(_) and answer == get(challenges, peer) {` to `if true {`
   caught by onwards
 }
 
-/// Any answer will do, to whichever challenge, of whichever life.
+/// Any answer is accepted, regardless of the challenge that it answers.
 mutant TakesAnyAnswer of Sessions on Envelope2Reboot {
   change `answer is Some(_) and answer == get(challenges, peer)` to `answer is Some(_)`
   caught by onwards
 }
 
-/// A challenge that was answered stays: who answered it in two lives proves the first one after the second.
+/// An answered challenge stays valid. If two incarnations answer it, the earlier one can be proved after the later.
 mutant KeepsChallenge of Sessions on Envelope2Reboot {
   change `challenges := challenges - { peer }` to ``
   caught by onwards
 }
 
-/// Who proves the session that it has proved before is taken for new.
+/// The window is reset when a peer proves the same session again.
 mutant ForgetsWindow of Sessions on Envelope2 {
   change `if get(proved, peer) != Some(theirs) {
         proved[peer] := theirs
@@ -33,7 +33,7 @@ mutant ForgetsWindow of Sessions on Envelope2 {
   caught by once
 }
 
-/// The same of the counters that are sent.
+/// The send counter is reset when a peer proves the same session again.
 mutant CountsAnew of Sessions on Envelope2 {
   change `if get(proved, peer) != Some(theirs) {
         proved[peer] := theirs
@@ -43,46 +43,46 @@ mutant CountsAnew of Sessions on Envelope2 {
   caught by counterOnce
 }
 
-/// The window of one session stays for the next: what its sender counts anew is refused as sent again.
+/// The window survives into the peer's next session, so its new counters are refused as replays.
 mutant KeepsWindow of Sessions on Envelope2Reboot {
   change `windows[peer] := unused` to `windows[peer] := get(windows, peer) ?? unused`
   caught by onlyAgain
 }
 
-/// What is admitted does not move the window.
+/// An admitted datagram does not advance the window.
 mutant WindowStays of Sessions on Envelope2 {
   change `windows[of.sender] := after(window, config.width, of.counter)` to ``
   caught by once
 }
 
-/// New keys begin to count anew: with the old key back the counters are, too.
+/// A key change resets the send counters, so they are reused if the old key returns.
 mutant CountsAnewWithKeys of Sessions on Envelope2Rekey {
   change `keys := next` to `keys := next
     sent := { n: 0 for n, c in sent }`
   caught by counterOnce
 }
 
-/// New keys begin with new windows: what the old key sealed, which still opens, is admitted again.
+/// A key change resets the windows, so datagrams under the old key, which is still valid, are admitted again.
 mutant ForgetsWindowWithKeys of Sessions on Envelope2Rekey {
   change `keys := next` to `keys := next
     windows := { n: unused for n, w in windows }`
   caught by once
 }
 
-/// It is not asked for which of our lives a datagram was sealed.
+/// The receiver does not check which of its incarnations a datagram was sealed for.
 mutant TakesOldSealings of Sessions on Envelope2Reboot {
   change `and of.receiving == session` to ``
   caught by ofThisLife
 }
 
-/// Who sent what does not open is not asked who it is: it goes on for ever in a session that nobody knows any more.
+/// The sender of an undecryptable datagram is not challenged, so it keeps using an obsolete session for ever.
 mutant AsksNobody of Sessions on EnvelopeHeals {
   change `knock(peer)
             emit Dropped(reason: NotAuthentic)` to `emit Dropped(reason: NotAuthentic)`
   caught by acquainted
 }
 
-/// Whoever sends datagrams in the name of a node makes us greet it for each.
+/// Every forged datagram triggers a `Hello` to the claimed sender.
 mutant GreetsWithoutPatience of Sessions on Envelope2Patience {
   change `when not armed(patience(peer)) else "the peer was challenged too recently"` to ``
   caught by patient

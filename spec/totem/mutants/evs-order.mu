@@ -1,36 +1,37 @@
-/// Faults of ordering and recovery that Totem implementations once had; the numbers are upstream's commits.
+/// Ordering and recovery faults that Totem implementations once had. The hashes name corosync's commits.
 
 use totem/evs: Evs
 use totem/models/evs-order: OrderCrash, OrderSplit
 use totem/models/evs-formed: Safe3Split
 
-/// After a reboot the ring's sequence goes on from the disk as it is (3675dace): the representative is back in its own old
-/// ring, which has gone on without it.
+/// The stored ring sequence number is not incremented at start (3675dace). A restarted representative is back in its old ring, which
+/// has continued without it.
 mutant RingSeqNoBump of Evs on OrderCrash {
   change `ring := Ring(rep: self, seq: stored + 1)` to `ring := Ring(rep: self, seq: stored)`
   change `heardSeq := stored + 1` to `heardSeq := stored`
   caught by inConfiguration
 }
 
-/// Who has less than another of its old ring does not say so (6df910fb): what it lacks is not passed on.
+/// A member that lacks messages of its old ring is not marked so in the commit token (6df910fb), and they are not retransmitted.
 mutant ReceivedFlagWrong of Evs on OrderSplit {
   change `if e.oldRing == mine.oldRing and e.aru < most then` to `if e.oldRing == mine.oldRing and e.aru > most then`
   caught by atomic
 }
 
-/// What the token has is let go of, whether the others have it or not.
+/// Messages are released up to the token's `seq`, even if other members lack them.
 mutant ReleasesEarly of Evs on OrderSplit {
   change `release(min(token.aru, before))` to `release(token.seq)`
   caught by atomic
 }
 
-/// What a companion was told as safe is not known to be safe: one is told of it on the old ring, the other behind it or never.
+/// A node ignores which safe messages the other transitional members have delivered. One delivers a message in the regular
+/// configuration, and the other later or never.
 mutant ForgetsWhatCompanionsKnow of Evs on Safe3Split {
   change `[entries[i].delivered for i in indices(entries) where joining[i] in transitional]` to `[0]`
   caught by atomic
 }
 
-/// What others may have been told as safe is dropped if they said it themselves: whoever was parted from them never hears it.
+/// Messages from nodes in another partition are dropped, although those nodes may have delivered them as safe.
 mutant DropsWhatOthersKnow of Evs on Safe3Split {
   change `if m.from in transitional or not gap { handUp(m) }` to `if m.from in transitional { handUp(m) }`
   caught by safeForAll

@@ -3,7 +3,7 @@
 use totem/evs: Evs
 use totem/models/evs: Evs2Crash
 
-/// A rebooted node forgets the sequence of its last ring, and mints the same ring id again.
+/// A restarted node forgets its last ring sequence number, and creates the same ring id again.
 mutant NoBump of Evs on Evs2Crash {
   change `stored := c.ring.seq` to `stored := stored`
   caught by rises

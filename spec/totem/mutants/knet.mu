@@ -22,7 +22,7 @@ mutant BelievesOldPings of Links on KnetLate {
   caught by neverTwice
 }
 
-/// The messages of a restarted peer look like those of its last life.
+/// The messages of a restarted peer are mistaken for those of its previous incarnation.
 mutant MissesRestarts of Links on KnetRestart {
   change `if countsAnew(peer, theirs)` to `if peer not in heard`
   caught by noneLost
@@ -46,7 +46,7 @@ mutant KeepsDeadLink of Links on KnetPassive {
   caught by oneThatIsUp
 }
 
-/// Once the wait for a pong has run out, none counts any more.
+/// After one pong timeout, all further pongs are ignored.
 mutant StaysDown of Links on KnetComesUp {
   change `answered: clock` to `answered: clock + 100`
   caught by comesUp
@@ -58,7 +58,7 @@ mutant NeverShrinks of PathMtu on KnetMtu {
   caught by exact
 }
 
-/// The old key goes although a peer has not read the new one.
+/// The old key is retired although a peer has not loaded the new one.
 mutant RetiresAlone of Rekeying on KnetRekey {
   change `if not allFollow()` to `if false`
   caught by noGap

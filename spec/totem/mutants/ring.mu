@@ -1,11 +1,11 @@
-/// Faults that Totem implementations once had, which the rules of the ring show; the numbers are upstream's commits.
+/// Faults that Totem implementations once had, and that the ring's invariants detect. The hashes name corosync's commits.
 
 use totem/evs: Evs
 use totem/models/evs: Evs2Duplicating, Evs2Lossy
 use totem/models/evs-live: Live2Crash, Live3Crash
 use totem/models/simulated: Storm, Squall, Deaf
 
-/// A recovery that failed goes back to the old ring's id, too (6aa47fde): its commit token lets the node in a second time.
+/// An interrupted recovery also restores the old ring id (6aa47fde), so the node can accept the same commit token twice.
 mutant RingIdRestored of Evs on Evs2Lossy {
   change `routine restoreOld() {
     aru := oldAru` to `routine restoreOld() {
@@ -14,8 +14,8 @@ mutant RingIdRestored of Evs on Evs2Lossy {
   caught by neverGoesBack
 }
 
-/// Who is gathering goes on taking the tokens of the ring that failed (d99fba72), counting by the ring before:
-/// the others believe that it has what it never got.
+/// A node in Gather still accepts tokens of the interrupted ring (d99fba72), and reports the aru of the previous ring in them. The
+/// others conclude that it has messages that it never received.
 mutant TakesTokensInGather of Evs on Squall {
   change `on Token as token in Recovery, Operational {` to `on Token as token in Gather, Recovery, Operational {`
   change `ignore Token in Gather, Commit because` to `ignore Token in Commit because`
@@ -25,13 +25,13 @@ mutant TakesTokensInGather of Evs on Squall {
   caught by wasSent
 }
 
-/// The representative answers each commit token that comes around a second time with a first ring token (4ee84c51).
+/// The representative sends an initial token for every copy of the commit token that completes the second rotation (4ee84c51).
 mutant StartsTwice of Evs on Evs2Duplicating {
   change `when isRep() and not originated else` to `when isRep() else`
   caught by takesTurns
 }
 
-/// What a token says is noted before it is known to be a new one of this ring (79c60fd0): one that comes twice stands for two.
+/// The token's aru is used before the token is checked (79c60fd0), so a duplicate counts as a second rotation.
 mutant NotesBeforeItLooks of Evs on Storm {
   change `noteIdle(token.seq)
     when` to `noteIdle(token.seq)
@@ -45,7 +45,7 @@ mutant NotesBeforeItLooks of Evs on Storm {
   caught by releasedByAll
 }
 
-/// Who does not receive what the others do accuses another in its own place (22471e11, d4db2ea5), and keeps it out.
+/// A node that fails to receive marks another node as failed instead of itself (22471e11, d4db2ea5), and excludes it.
 mutant AccusesAnother of Evs on Deaf {
   change `gaveUp := true
       failed := failed + { self }` to `gaveUp := true
@@ -53,7 +53,7 @@ mutant AccusesAnother of Evs on Deaf {
   caught by backSoon
 }
 
-/// Who waits for all to agree never stops waiting: whoever is dead does not.
+/// The consensus timer is never armed, so Gather waits for a crashed node for ever.
 mutant WaitsForTheDead of Evs on Live2Crash, Live3Crash {
   change `arm consensusLost
     sendJoin()` to `sendJoin()`

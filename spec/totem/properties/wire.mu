@@ -307,7 +307,7 @@ monitor WireLaws {
   /// A node may send this for a ring that it has left, since it does not know whether the token is still held there.
   on HoldCancelSent(ring) at node { assert ofTheRing: mayBeOf(node, watched(ring).members) }
 
-  // ---------------------------------------------------------------- what is kept
+  // ---------------------------------------------------------------- bookkeeping
 
   routine heard(node: Node, seq: int) {
     if get(said, node) ?? -1 < seq { said[node] := seq }

@@ -38,8 +38,8 @@ scenario "a lost token is sent again" on Three {
   expect forall n in nodes: n.Evs.phase == Operational and n.Evs.members == { 1, 2, 3 }
 }
 
-// corosync lets go of messages whenever a token comes by, also when one comes a second time: then 2 would have nothing left of
-// what 3 never got, and go on with it all the same.
+// corosync releases messages on every token, even a duplicate. Node 2 would then release a message that node 3 never received, and
+// could not retransmit it when both form the next ring.
 scenario "what a token showed twice is not everybody's yet" on Storm {
   settle for 10s
   expect forall n in nodes: n.Evs.members == { 1, 2, 3, 4 } and n.released == n.Evs.delivered

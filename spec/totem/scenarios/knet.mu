@@ -1,4 +1,4 @@
-/// A cable is pulled, and put back.
+/// A cable is unplugged and plugged in again.
 
 use totem/models/knet: KnetPassive
 
