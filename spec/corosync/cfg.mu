@@ -1,10 +1,19 @@
-/// corosync's cfg service: an operator reloads all members, kills one, or shuts this one down if its clients agree.
+/// corosync's cfg service. An operator reloads the configuration on all members, kills a member, or shuts this node down if its clients
+/// agree. The host gives each client a unique number, and handles files, keys and the process itself.
 ///
-/// Clients have numbers that the host never uses twice. Files, keys and the process are the host's.
+/// Messages. Members multicast `ReloadConfig`, `KillNode` and `ShutdownNode`, and accept `ActivateCrypto`. Their delivery produces the
+/// `…Ordered` signals for the host.
+///
+/// In a normal shutdown, a client sends `AskShutdown`, and each tracker (a client that asked to be consulted) receives
+/// `ShutdownProposed`. When all have agreed, the node multicasts `ShutdownNode`, and emits `ShutdownOrdered` on its delivery.
+///
+/// Invariants (corosync/models/cfg): a vetoable shutdown needs the consent of every other tracker (`vetoHolds`, in `CfgShutdown`), a
+/// kill hits only its target (`onlyTheTarget`, in `CfgRing`), and answers reach the client that asked (`rightAnswer`, in both).
 
 use totem/types: Multicast, Deliver, Regular
 
-/// corosync_cfg_try_shutdown(3): trackers can veto; they are asked and cannot; they are not asked.
+/// The modes of corosync_cfg_try_shutdown(3). Trackers can veto a `Vetoable` shutdown, are asked but cannot veto with `Regardless`, and
+/// are not asked with `Immediate`.
 type ShutdownMode = Vetoable | Regardless | Immediate
 
 type CfgCall = KillCall | ReloadCall | ShutdownCall | ReplyCall
@@ -17,14 +26,14 @@ signal AskShutdown(client: int, mode: ShutdownMode, timeout: duration)
 signal ReplyToShutdown(client: int, agrees: bool)
 signal CfgAnswered(client: int, call: CfgCall, result: CfgResult)
 
-/// From a client: it is to be asked before a shutdown, or no longer; it has disconnected.
+/// From a client: start or stop consulting it before a shutdown. `CfgClientGone` reports that it has disconnected.
 signal TrackShutdowns(client: int)
 signal UntrackShutdowns(client: int)
 signal CfgClientGone(client: int)
 /// To a tracker.
 signal ShutdownProposed(client: int, mode: ShutdownMode)
 
-/// To the host: read the configuration again. And back, if a client of this node waits for it.
+/// To the host: reload the configuration. The host answers with `ReloadEnded` if a local client waits for the result.
 signal ReloadOrdered(from: Node, client: int?)
 signal ReloadEnded(client: int, succeeded: bool)
 /// To the host: encrypt with the key that was read.
@@ -48,7 +57,8 @@ machine Cfg {
     joined: set<Node> = {}
     trackers: set<int> = {}
     proposal: ShutdownProposal? = None
-    /// What this node has multicast and not yet delivered: a shutdown, kills of these nodes, reloads for these clients.
+    /// The requests that this node has multicast and not yet delivered: a shutdown, kills of these nodes, and reloads for these
+    /// clients.
     departing: bool = false
     killing: set<Node> = {}
     reloaders: list<int> = []
@@ -79,7 +89,7 @@ machine Cfg {
 
   on AskKill(client, node, reason) {
     emit CfgAnswered(client, call: KillCall, result: if node in joined then CfgOk else NoSuchMember)
-    when node in joined else "it would hit the node when it joins"
+    when node in joined else "the node is not a member, and the kill would hit it when it joins"
     when node not in killing else "its kill is under way"
     killing := killing + { node }
     emit Multicast(payload: KillNode(node, reason))
@@ -115,7 +125,7 @@ machine Cfg {
   on TrackShutdowns(client) {
     when client not in trackers else "it tracks already"
     trackers := trackers + { client }
-    when proposal is Some(open) and open.client != client else "there is nothing to ask it"
+    when proposal is Some(open) and open.client != client else "no other client has proposed a shutdown"
     proposal := Some(open with { silent: open.silent + { client } })
     emit ShutdownProposed(client, mode: open.mode)
   }
@@ -137,14 +147,14 @@ machine Cfg {
     untrack(client)
   }
 
-  /// Who no longer tracks has no objection, whatever it replied.
+  /// A client that stops tracking has no objection, even if it had refused.
   routine untrack(client: int) {
     trackers := trackers - { client }
-    when proposal is Some(open) else "nothing waits for it"
+    when proposal is Some(open) else "no decision is pending"
     review(open with { silent: open.silent - { client }, refused: open.refused - { client } })
   }
 
-  /// Silence is a veto.
+  /// A tracker that does not reply in time counts as a veto.
   on replies {
     when proposal is Some(open) else "it is cancelled with the proposal"
     decide(open)

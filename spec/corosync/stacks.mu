@@ -1,4 +1,4 @@
-/// One corosync node, and a group with views on it.
+/// The stack of one corosync node, including a group with views.
 
 use totem/evs: Evs
 use totem/totempg: Totempg

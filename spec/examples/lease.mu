@@ -1,10 +1,10 @@
-/// Leases under clocks that drift (Gray and Cheriton, "Leases", 1989). A lender lends to one borrower at a time, and again
-/// when its own clock says that the lease has ended; a borrower acts until its own clock says so. Its term is shorter by more
-/// than what the two clocks may differ in that time, and begins when it asks, since nobody knows how long the answer takes.
+/// Leases under clocks that drift (Gray and Cheriton, "Leases", 1989). A lender grants the lease to one borrower at a time, and grants
+/// it again when it has expired by the lender's clock. A borrower uses it until it expires by its own clock. The borrower's term starts
+/// with its request, since the delay of the answer is unknown, and must be shorter by more than the possible drift.
 
 message Ask
 message Lease
-/// A choice of the world: a borrower has something to do.
+/// An input from the environment: a borrower needs the lease.
 signal Want
 
 machine Lender {
@@ -47,7 +47,7 @@ machine Borrower {
 stack Lending = Lender
 stack Borrowing = Borrower
 
-/// A message takes less than a term, so that an answer is to the last question.
+/// A message takes less than a term, so an answer always belongs to the latest request.
 model Leases {
   nodes lender: 1 of Lending { term: 5s }
   nodes borrowers: 2 of Borrowing { lender: 1, term: 3s }
@@ -60,14 +60,14 @@ model Leases {
   sometimes acts: exists b in borrowers: b.phase == Acting
   expect holds, distinct 3_158
 }
-/// A lender that gains and a borrower that loses a tenth: 4.5 and 3.3 seconds.
+/// The lender's clock gains a tenth and the borrower's loses a tenth, so the terms last 4.5 and 3.3 seconds.
 model LeasesDrift of Leases {
   world {
     clocks timed, tick 500ms, drift 1 in 10
   }
   expect holds, distinct 534_771
 }
-/// A third: 3.75 and 4.5 seconds.
+/// With a drift of a third, the terms last 3.75 and 4.5 seconds.
 model LeasesLoose of Leases {
   world {
     clocks timed, tick 500ms, drift 1 in 3

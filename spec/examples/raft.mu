@@ -3,13 +3,13 @@
 message RequestVote(term: int)
 message Vote(term: int)
 message Heartbeat(term: int)
-/// The world's choice: no leader was heard of in time.
+/// An input from the environment: the election timeout expires.
 signal ElectionTimeout
 
 machine Raft {
   config {
     peers: set<Node>
-    /// The last term that anybody may start: it bounds the model.
+    /// The highest term that a node may start. It bounds the model.
     terms: int
   }
   phases Follower, Candidate, Leader
@@ -29,7 +29,7 @@ machine Raft {
     votes := { self }
     send RequestVote(term) to config.peers - { self }
   }
-  ignore ElectionTimeout in Leader because "a leader waits for nobody"
+  ignore ElectionTimeout in Leader because "a leader has no election timeout"
 
   routine follow(newer: int) {
     if newer > term {

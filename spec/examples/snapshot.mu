@@ -1,9 +1,9 @@
-/// Distributed snapshots (Chandy and Lamport, 1985). Banks pay each other coins over channels that keep the order. Any bank may
-/// begin a snapshot; what the banks record of themselves and of the channels adds up to all the money, though nobody stood still.
+/// Distributed snapshots (Chandy and Lamport, 1985). Banks pay each other coins over FIFO channels, and any bank may start a snapshot.
+/// The recorded balances and channel contents add up to all the money, although payments never pause.
 
 message Coin
 message Marker
-/// Choices of the world.
+/// Inputs from the environment.
 signal Pay(payee: Node)
 signal TakeSnapshot
 

@@ -4,7 +4,7 @@
 message Prepared
 message Commit
 message Abort
-/// Choices of the world: the manager may decide, a resource may prepare or give up by itself.
+/// Inputs from the environment: the manager may decide, and a resource may prepare or abort by itself.
 signal DecideCommit
 signal DecideAbort
 signal Prepare
@@ -68,13 +68,13 @@ model TwoPhase3 {
   sometimes aborted: forall r in resources: r.phase == Aborted
   expect holds, distinct 288
 }
-/// Who is asked again and again decides some day.
+/// If the environment's inputs are fair, every resource eventually commits or aborts.
 model TwoPhaseDecides of TwoPhase3 {
   eventually decided: forall r in resources: r.phase == Committed or r.phase == Aborted
   fair weak deliver, operators
   expect holds, distinct 288
 }
-/// If nobody has to choose, all may wait for ever, each told again what it has heard.
+/// Without fairness for those inputs, the protocol may redeliver old messages for ever and never decide.
 model TwoPhaseStalls of TwoPhaseDecides {
   fair weak deliver
   expect violated decided

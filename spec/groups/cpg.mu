@@ -1,29 +1,43 @@
-/// Closed process groups as corosync's cpg.c has them (cpg_overview(3)): processes join named groups, are told who else is
-/// in them, and get what members multicast, all of it in the ring's one order, their own messages included.
+/// Closed process groups, as in corosync's cpg.c (cpg_overview(3)). Processes join named groups, and receive membership changes and the
+/// members' multicasts, including their own, in the ring's total order.
 ///
-/// What differs from corosync, meant each time:
-/// - Who came along is counted from the ring on which groups were last synchronised, and not from the ring just before: a
-///   node that was away while a synchronisation was cut short is told as left (mutant ForgetsWhoWasAway).
-/// - A process that left is told its own leave, and nothing after that; it may join again.
-/// - A leave of a process that nobody knows is told to nobody.
-/// - The totem configuration is told at each join, without asking for it.
-/// - Requests during a synchronisation wait for its end, where corosync has the client try again.
+/// Messages. Nodes multicast `ProcJoin`, `ProcLeave`, `GroupMcast` and fragments, and during a synchronisation `Downlist` and
+/// `JoinList`. Clients use the `Cpg…` signals below.
+///
+/// A normal run:
+///
+/// 1. A client requests `CpgJoin`, and its node multicasts `ProcJoin`. On delivery, each node sends `CpgConfchg` to its members.
+/// 2. `CpgMcast` becomes a `GroupMcast`, which each node passes to its members as `CpgDeliver`.
+/// 3. On a new ring, each node multicasts its processes in `JoinList`. `Activate` removes the processes of lost nodes and adds new
+///    ones.
+///
+/// Invariants, checked by `Groups2` and the models derived from it (groups/models/cpg): nodes at the same point of the order know the
+/// same processes (`sameProcesses`), each membership change matches its lists (`explained`), and members receive messages once, in one
+/// order and without gaps (`once`, `ordered`, `unbroken`).
+///
+/// Deliberate differences from corosync:
+///
+/// - Lost nodes are computed since the last completed synchronisation, not since the previous ring. A node that was absent during an
+///   interrupted synchronisation is therefore reported as left (mutant ForgetsWhoWasAway).
+/// - A process that leaves receives its own leave and nothing after it. It may join again.
+/// - The leave of an unknown process is not reported.
+/// - The totem configuration is reported at each join, without a request.
+/// - Requests during a synchronisation wait for its end, whereas corosync makes the client try again.
 /// - The fragments of a large message enter the ring's queue together, so a new ring does not interrupt their sender.
 
 use totem/types: CpgReason, FragmentPlace, GroupPid, Ring, SyncDone, Payload, Multicast, Deliver, Transitional, Regular
 use totem/sync: Turn, Activate
 
-/// A member of a group, as it is told.
+/// A member of a group, as it is reported to clients.
 type Address = { node: Node, pid: int }
-/// Who came or went, and why.
+/// A process that joined or left, and the reason.
 type Change = { node: Node, pid: int, reason: CpgReason }
-/// What becomes of a request; the names are those of cs_error_t.
+/// The result of a request. The names are those of cs_error_t.
 type CpgResult = Ok | TryAgain | Exist | NotExist | Busy | TooBig | NotSupported
 
 // ------------------------------------------------------------------ between the service and its clients on this node
 
-/// From a client, a number that whoever runs the node gives out: a process, by its number, wants to be in a group. Of one
-/// group at a time.
+/// From a client, which the host identifies by a number: join a group as process `pid`. A client is in one group at a time.
 signal CpgJoin(client: int, group: text, pid: int)
 signal CpgLeave(client: int)
 /// Multicast this to the group; `size` is in bytes.
@@ -32,14 +46,14 @@ signal CpgMcast(client: int, body: text, size: int)
 type Fragment = { body: text, size: int }
 /// Multicast one message that is too large for `CpgMcast`.
 signal CpgMcastFragments(client: int, fragments: list<Fragment>)
-/// The client is gone, without a word or with one.
+/// The client has finalised or disconnected.
 signal CpgFinalize(client: int)
 
-/// To a client: what becomes of its last request.
+/// To a client: the result of its last request.
 signal CpgAnswer(client: int, result: CpgResult)
 /// To members: a message, in parts to be put together.
 signal CpgDeliver(clients: set<int>, group: text, node: Node, pid: int, parts: list<text>)
-/// To members: who is in the group from here on, who left, who joined.
+/// To members: the new membership of the group, and the processes that left and joined.
 signal CpgConfchg(clients: set<int>, group: text, members: set<Address>, left: set<Change>, joined: set<Change>)
 /// To members: the ring, once groups are synchronised on it.
 signal CpgTotemConfchg(clients: set<int>, ring: Ring, members: set<Node>)
@@ -47,20 +61,20 @@ signal CpgTotemConfchg(clients: set<int>, ring: Ring, members: set<Node>)
 /// A process of a group, by its node and its number there.
 type Process = { group: text, node: Node, pid: int }
 
-/// How far a client's membership is. `Closed`: it is gone, and its leave is on its way.
+/// The state of a client's membership. `Closed` means that the client has disconnected and its leave is in flight.
 type Membership = Joining | Joined | Leaving | Closed
 type Client = { group: text, pid: int, membership: Membership }
 
-/// A message in fragments: what is here, in bytes too, and the clients who were members at its first one.
+/// A message being reassembled: its parts so far, their size, and the clients that were members at its first fragment.
 type Fragments = { parts: list<text>, bytes: int, clients: set<int> }
 
 /// The largest message that a client hands in: libcpg's buffer is of 1 MiB, of which 1 KiB is for heads.
 const largest: int = 1_047_552
 /// No message that comes in fragments is larger; a longer one is dropped.
 const largestWhole: int = 16_777_216
-/// What a message takes beside its body, in bytes.
+/// The size of a message's headers, in bytes.
 const overhead: int = 200
-/// So many requests wait for the end of a synchronisation; a leave waits all the same.
+/// The number of requests that may wait for the end of a synchronisation. A leave is queued even beyond it.
 const mostHeld: int = 1_000
 
 fn inGroup(all: set<Process>, group: text): set<Process> = { p for p in all where p.group == group }
@@ -69,7 +83,7 @@ machine Cpg {
   config {
     /// Whether this node has process groups.
     enabled: bool = false
-    /// How many bytes of its clients a node has under way before they have to try again.
+    /// The number of bytes that this node's clients may have in flight before they get `TryAgain`.
     underWay: int = 4_194_304
   }
   state {
@@ -79,15 +93,15 @@ machine Cpg {
     processes: set<Process> = {}
     ring: Ring = Ring(rep: self, seq: 0)
     members: set<Node> = {}
-    /// The members when groups were last synchronised, and who of them came along through all rings since.
+    /// The members at the last completed synchronisation. `along` holds those that were in every ring since.
     settled: set<Node> = {}
     along: set<Node> = {}
-    /// Which processes members have, as they said in this synchronisation.
+    /// The processes that members have listed in this synchronisation.
     listed: set<Process> = {}
     synchronised: bool = false
-    /// What waits for the end of the synchronisation.
+    /// The messages that wait for the end of the synchronisation.
     held: list<Payload> = []
-    /// Bytes of this node's clients that have not come back yet, overhead included.
+    /// The bytes, including overhead, that this node's clients have sent and that have not been delivered back yet.
     owed: int = 0
     fragments: map<Process, Fragments> = {}
   }
@@ -105,7 +119,7 @@ machine Cpg {
   fn admission(client: int, group: text, pid: int): CpgResult {
     if not config.enabled { return NotSupported }
     if size(held) >= mostHeld { return TryAgain }
-    // The same process comes back before its leave did.
+    // The same process rejoins before its leave was delivered.
     if exists c in values(clients): c.group == group and c.pid == pid and c.membership in { Leaving, Closed } {
       return TryAgain
     }
@@ -133,7 +147,7 @@ machine Cpg {
       Some(mine) where mine.membership in { Joining, Joined } => {
         let result = if bytes > largest then TooBig else capacity(bytes)
         emit CpgAnswer(client, result: result)
-        when result == Ok else "there is no room for it"
+        when result == Ok else "the message is too large, or the send queue is full"
         owed := owed + bytes + overhead
         say(GroupMcast(group: mine.group, pid: mine.pid, body: body, size: bytes))
       }
@@ -148,7 +162,7 @@ machine Cpg {
         let fits = size(all) > 1 and whole <= largestWhole and forall one in all: one.size <= largest
         let result = if fits then capacity(whole) else TooBig
         emit CpgAnswer(client, result: result)
-        when result == Ok else "there is no room for it"
+        when result == Ok else "the message is too large, or the send queue is full"
         owed := owed + whole + size(all) * overhead
         for i in indices(all) {
           let place = if i == 0 then FirstFragment else if i + 1 < size(all) then NextFragment else LastFragment
@@ -172,29 +186,29 @@ machine Cpg {
     clients[client].membership := Closed
   }
 
-  /// Groups speak on a ring only when they know who is in them.
+  /// Multicasts a message, or holds it until the groups are synchronised on this ring.
   routine say(payload: Payload) {
     if synchronised { emit Multicast(payload) } else { held := append(held, payload) }
   }
 
-  // ---------------------------------------------------------------- what clients are told
+  // ---------------------------------------------------------------- notifications to clients
 
-  /// Those who are told what happens in a group.
+  /// The local clients that receive the events of a group.
   fn listeners(group: text): set<int> =
     { c for c, one in clients where one.group == group and one.membership in { Joined, Leaving } }
 
-  /// One client of each group that this node has clients in: who tells of a group goes through these.
+  /// Whether a client is the lowest of its group on this node. Loops use this to visit each group once.
   fn speaksFor(client: int): bool = client == min({ c for c, one in clients where one.group == clients[client].group })
 
-  /// Who came is a member now, and who went is none; clients of this node learn it of themselves here.
+  /// Reports a membership change to the local members. Local clients in `joined` become members here.
   routine tell(group: text, left: set<Change>, joined: set<Change>) {
     let here = { j.pid for j in joined where j.node == self }
     let fresh = { c for c, one in clients where one.group == group and one.membership == Joining and one.pid in here }
     for c in fresh { clients[c].membership := Joined }
-    let told = listeners(group)
-    if told != {} {
+    let recipients = listeners(group)
+    if recipients != {} {
       let members = { Address(node: p.node, pid: p.pid) for p in inGroup(processes, group) }
-      emit CpgConfchg(clients: told, group: group, members: members, left: left, joined: joined)
+      emit CpgConfchg(clients: recipients, group: group, members: members, left: left, joined: joined)
     }
     if fresh != {} { emit CpgTotemConfchg(clients: fresh, ring: ring, members: settled) }
   }
@@ -219,7 +233,7 @@ machine Cpg {
       GroupFragmentOf(_, group, pid, place, body, bytes) => {
         collect(Process(group: group, node: peer, pid: pid), place, body, bytes)
       }
-      _ => ignore "of another service, or of those who were lost: each node sees for itself"
+      _ => ignore "the message is for another service, or is a downlist, which each node computes itself"
     }
   }
 
@@ -240,7 +254,7 @@ machine Cpg {
     clients := clients - gone
   }
 
-  /// Groups of which somebody is gone are told, each once.
+  /// Removes processes, and notifies each affected group once.
   routine remove(gone: set<Process>, reason: CpgReason) {
     let known = gone & processes
     processes := processes - known
@@ -252,17 +266,17 @@ machine Cpg {
     }
   }
 
-  /// To members of this node, if the sender's node has a member.
+  /// Delivers a message to the local members, provided that the sender's node has a member in the group.
   routine deliver(group: text, node: Node, pid: int, parts: list<text>, members: set<int>) {
     when members != {} else "nobody here is in this group"
-    when exists p in processes: p.group == group and p.node == node else "of a node without a member"
+    when exists p in processes: p.group == group and p.node == node else "the sender's node has no member in the group"
     emit CpgDeliver(clients: members, group: group, node: node, pid: pid, parts: parts)
   }
 
-  /// Whoever joined after the first fragment gets none of it.
+  /// Reassembles a message. A client that joined after the first fragment does not receive it.
   routine collect(who: Process, place: FragmentPlace, body: text, bytes: int) {
     if who.node == self { owed := max(0, owed - bytes - overhead) }
-    when who in processes else "of nobody in the group"
+    when who in processes else "the sender is not in the group"
     if place == FirstFragment {
       fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))
     } else {
@@ -297,7 +311,7 @@ machine Cpg {
     synchronised := false
   }
 
-  /// Whom this node lost, for the others' logs, and then the processes that it has.
+  /// Multicasts the nodes that this node lost, for the others' logs, and then its own processes.
   on Turn(service) {
     when config.enabled and service == 2 else "another service has its turn"
     emit Multicast(payload: Downlist(before: size(settled), left: settled - along))
@@ -305,18 +319,18 @@ machine Cpg {
     if own != {} { emit Multicast(payload: JoinList(own)) }
   }
 
-  /// Processes of lost nodes go, those that members have come, those that nobody has any more go.
+  /// Removes the processes of lost nodes, adds those that members listed, and removes remote ones that no member listed.
   on Activate(service) {
     when config.enabled and service == 2 else "of another service"
     let lost = settled - along
     settled := members
     along := members
     remove({ p for p in processes where p.node in lost }, NodeDown)
-    let news = { p for p in listed where p.node != self } - processes
-    processes := processes + news
+    let added = { p for p in listed where p.node != self } - processes
+    processes := processes + added
     for c, one in clients {
-      if speaksFor(c) and inGroup(news, one.group) != {} {
-        tell(one.group, {}, { Change(node: p.node, pid: p.pid, reason: NodeUp) for p in inGroup(news, one.group) })
+      if speaksFor(c) and inGroup(added, one.group) != {} {
+        tell(one.group, {}, { Change(node: p.node, pid: p.pid, reason: NodeUp) for p in inGroup(added, one.group) })
       }
     }
     remove({ p for p in processes where p.node != self } - listed, ProcDown)

@@ -1,79 +1,93 @@
 /// Virtual synchrony over extended virtual synchrony: a filter between the ring and a group of stateful processes.
 ///
-/// Extended virtual synchrony merges what was partitioned; whoever keeps state wants no merges. A process that has state
-/// (it is dirty) goes on only in the company in which it got it; a clean one is let in, and synced from the view that lets
-/// it in; all other dirty ones are evicted and must start anew. Where nobody can tell who is right, all wait, and say why.
+/// Extended virtual synchrony merges partitions, but replicated state cannot be merged. A process is *dirty* if it has state, and
+/// *clean* otherwise. Its *company* is the set of nodes that were with it in every ring since its view was installed. Dirty processes
+/// with the same view and company form a *part*. At most one part continues, clean processes join it, and all other dirty processes are
+/// evicted and must restart. If no part can be chosen safely, the group blocks and reports why. A *lineage* is a sequence of views that
+/// continue one state, numbered by *generation*.
 ///
-/// Every node of the ring takes part in the exchange, with a process in the group or without one: only so does some node of
-/// every quorum remember every view that there was.
+/// Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
+/// administrator's choice of part), `Enters`, `Leaves` and `App` (application data). The signals are declared in
+/// `groups/view-filter-messages`.
 ///
-/// What differs from the first design, since exploring or thinking found a way around it:
-/// - Two dirty nodes of one view are alike if the same nodes came along with them through all rings since, and not if their
-///   previous rings are the same: after an exchange that ended undecided, strangers too have a previous ring in common
+/// A normal run:
+///
+/// 1. A ring is installed, or a process enters or leaves. The filter enters `Exchanging`.
+/// 2. Once it knows whether the ring is quorate, each node multicasts `State`. The report carries that result, so all members decide at
+///    the same point of the total order.
+/// 3. With all reports delivered, each node computes `outcome` (in the part `groups/view-filter-decision`). It enters `Blocked`, or
+///    stores the next view in `memory`, multicasts `Ready` and enters `Installing`.
+/// 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Stable`.
+///
+/// Invariants. `groups/properties` states VS1 to VS9: in short, views have one origin, and their members receive the same messages.
+/// `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with atomic exchanges, `Late2` and `Late3`
+/// (groups/models/view-filter-delayed) with interrupted ones, and `Viewed2` (groups/models/views) with votequorum.
+///
+/// Design notes:
+///
+/// - Nodes without a process take part in the exchange too, so that every quorum has a node that remembers the latest view.
+/// - Parts are distinguished by company, not by previous ring: after an undecided exchange, different parts share a previous ring
 ///   (mutant LastRingIsEnough).
-/// - All members of a ring write a view down (`memory`) before the first of them installs it (InstallsAtOnce), and a lone
-///   dirty part that somebody remembers to be behind does not go on (NoMemory): a stale node that meets only restarted ones
-///   would otherwise give out a generation twice, or go back to a state that the others have left.
-/// - A report waits for quorum and carries its verdict, so that all members decide at one place of the ring's order.
-/// - A lineage is named by the stamp of its first view, not by its creator, who may begin twice in one incarnation. A part
-///   that is named although behind begins a new one.
+/// - All members store a view before any installs it (InstallsAtOnce), and a sole part does not continue if a node remembers a later
+///   view (NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
+/// - A lineage is identified by the stamp of its first view, since one creator may start two in one incarnation. A part that is named
+///   although it is behind starts a new lineage.
 ///
-/// Left out: a random incarnation (it is a count on disk; nothing here is random); the choice by size that dlm_controld
-/// has, which is never safe alone; the switch that lets a side without quorum install views; state transfer itself, which
-/// begins at the view that says `joined`; quorum that is lost without a new ring or round, which takes effect with the next.
-/// A filter is of one group and takes nothing from another one. Pauses: a node that noticed nothing is one that is late.
+/// Not covered: random incarnations (they are a counter on disk), dlm_controld's choice by size (never safe alone), views without
+/// quorum, and state transfer, which starts at the view that lists a process in `joined`. A loss of quorum without a new ring or round
+/// takes effect with the next one. A filter serves one group. A paused node is treated as a slow one.
 
 use totem/types: Ring, Stamp, ViewId, View, Standing, Memory, Report, GroupMessage
 
 /// Why no view is installed.
 type Reason =
   | NoQuorum
-  // Several parts have state, and not exactly one of them had quorum all along.
+  // Several parts have state, and not exactly one of them was quorate throughout.
   | SeveralDirty
-  // Somebody here remembers a later view than those who have state.
+  // A member remembers a later view than that of the dirty processes.
   | Behind
-  // Quorum is not unique, somebody is missing, and nobody has said yet that it is fenced.
+  // Quorum is not unique, and a missing node has not been confirmed as fenced.
   | Unfenced
   // No process is in the group.
   | Nobody
 
 type Outcome = Waits(reason: Reason) | Goes(view: View)
 
-/// Why a process that has state is not of the view that is installed.
+/// Why a dirty process is evicted.
 type Cause =
-  // Somebody remembers a later view than its own: they went on without it.
+  // A member remembers a later view, so the group continued without this process.
   | WasBehind
-  // Another part had quorum all along, and its own had not.
+  // Another part was quorate throughout, and this one was not.
   | WasNotSteady
   // Another part was named.
   | WasNotNamed
 
-/// Down and up: the ring's multicast.
+/// `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
 signal Cast(message: GroupMessage)
 signal Heard(message: GroupMessage, from: Node)
-/// Up, in one order with what is heard: who of the old ring came along to this one, and who its members are.
+/// From the ring, in order with deliveries: the transitional configuration, and then the regular one.
 signal CameAlong(ring: Ring, members: set<Node>)
 signal RingInstalled(ring: Ring, members: set<Node>)
-/// Up: the verdict of quorum on a ring. Its order against the ring's other events is nobody's promise.
+/// From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
 signal Quorum(ring: Ring, quorate: bool)
 
 /// From the process: send this to the group.
 signal ToGroup(body: text)
-/// From the process: leave the group; come with the state of this view; come without any, also after a start anew.
+/// From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
 signal LeaveGroup
 signal Returns(known: ViewId)
 signal Restarted
-/// To whoever speaks for the process: it is out of the group now.
+/// To the service that represents the process: the process has left the group.
 signal Gone
-/// From the administrator, or from whoever fences: the part with this node goes on.
+/// From the administrator or from fencing: the part that contains this node continues.
 signal Name(winner: Node)
 
 /// To the process: a message of the view that is installed.
 signal Received(view: ViewId, body: text, from: Node)
-/// To the process: these were not sent and will not be.
+/// To the process: these messages were not sent and will not be.
 signal Dropped(bodies: list<text>)
 
-/// What the process hears of membership, from all sources.
+/// A membership event for the process.
 type Event =
   | Nodes(members: set<Node>)
   | QuorumIs(quorate: bool)
@@ -81,12 +95,12 @@ type Event =
   | Blocks(reason: Reason)
   | Evicts(view: View, cause: Cause)
 type Position = { at: Stamp, position: int }
-/// To the process: all sources of membership in one order.
+/// To the process: a membership event, numbered in one order across all sources.
 signal Published(position: Position, event: Event)
-/// For logs: the verdict on an exchange, and whom this node takes for foreign.
+/// For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
 signal Judged(at: Stamp, foreign: set<Node>)
 
-/// Lineages begin in quorate rings, and of two such rings one is the later.
+/// Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
 fn later(a: ViewId, b: ViewId): bool =
   if a.lineage.ring.seq != b.lineage.ring.seq then a.lineage.ring.seq > b.lineage.ring.seq
   else if a.lineage.round != b.lineage.round then a.lineage.round > b.lineage.round
@@ -96,11 +110,12 @@ machine ViewFilter {
   config {
     /// Whether this node has a group with views.
     enabled: bool = false
-    /// Who takes part in the exchange, with a process in the group or without one; without it every node of the ring.
+    /// The nodes that take part in the exchange, with or without a process. The default is every node of the ring.
     participants: set<Node>? = None
-    /// A process is there from the start of the node on; otherwise it comes when it likes.
+    /// Whether a process is in the group from the start of the node. Otherwise it joins explicitly.
     present: bool = true
-    /// Never two sides with quorum. Not so with two_node: there a side waits until it hears that the other is fenced.
+    /// Whether at most one partition can be quorate. If not, as with two_node, a partition waits until the other is confirmed as
+    /// fenced.
     uniqueQuorum: bool = true
   }
   require match config.participants {
@@ -119,17 +134,17 @@ machine ViewFilter {
     at: Stamp = Stamp(ring: Ring(rep: self, seq: 0), round: 0)
     members: set<Node> = {}
     verdict: bool? = None
-    /// A verdict of quorum that came before its ring.
+    /// A quorum result that arrived before its ring.
     early: Early? = None
     standing: Standing = if config.present then Clean else Left
     view: View? = None
-    /// Who came along with this node through all rings since its view was installed.
+    /// The nodes that were with this node in every ring since its view was installed.
     company: set<Node> = {}
     /// Every ring since the view was installed is known to have been quorate.
     steady: bool = false
-    /// Between transitional and regular configuration: what still comes belongs to the old view, what is sent waits.
+    /// True between the transitional and the regular configuration. Deliveries still belong to the old view, and new messages wait.
     closing: bool = false
-    /// What the process sent and this node has not received yet.
+    /// The process's messages that have not been delivered back to this node yet.
     pending: list<text> = []
     position: int = 0
   }
@@ -145,24 +160,22 @@ machine ViewFilter {
   state in Installing {
     next: View? = None
     ready: set<Node> = {}
-    /// Should this node be evicted.
+    /// The cause to report if this node's process is evicted.
     cause: Cause = WasBehind
   }
-
-  // ---------------------------------------------------------------- the verdict, from reports alone
 
   fn active(): set<Node> = { n for n, r in reports where r.standing == Active }
   fn clean(): set<Node> = { n for n, r in reports where r.standing == Clean }
 
-  /// Who has the same state as this one: the same view, and the same way from there.
+  /// The part of a node: the dirty nodes with the same view and the same company.
   fn alike(one: Node): set<Node> =
     { n for n in active() where reports[n].view == reports[one].view and reports[n].company == reports[one].company }
-  /// The parts that have state, each by its lowest node.
+  /// The parts, each represented by its lowest node.
   fn parts(): set<Node> = { n for n in active() where n == min(alike(n)) }
-  /// Who has state, and not the same as this node.
+  /// The dirty nodes outside this node's part. The set is empty unless this node is dirty.
   fn foreign(): set<Node> = if self in active() then { n for n in active() where n not in alike(self) } else {}
 
-  /// The latest view that this part had, or was about to have.
+  /// The latest view that this part installed or was about to install.
   fn latest(part: Node): ViewId? {
     var found = idOf(part)
     for n in alike(part) {
@@ -181,7 +194,7 @@ machine ViewFilter {
     Some(k) => later(id, k)
   }
 
-  /// Somebody remembers a view after that: they went on without this part.
+  /// Whether a member remembers a later view than this part's latest, so that the group continued without the part.
   fn behind(part: Node): bool =
     exists r in values(reports):
       match r.memory {
@@ -191,7 +204,7 @@ machine ViewFilter {
 
   fn steadyParts(): set<Node> = { n for n in parts() where not behind(n) and exists m in alike(n): reports[m].steady }
 
-  /// The one part that goes on, if there is one: never a matter of size.
+  /// The part that continues, if any. The size of a part never decides.
   fn winner(): Node? = match named {
     Some(n) => if n in active() then Some(min(alike(n))) else None
     None =>
@@ -200,7 +213,7 @@ machine ViewFilter {
       else None
   }
 
-  /// Of the last view that anybody here knows of, those who are not here. Who is here without state has been reset.
+  /// The absent members of the latest view that any member remembers. A node that is present without state has been reset.
   fn missing(): set<Node> {
     var last: Memory? = None
     for r in values(reports) {
@@ -218,7 +231,7 @@ machine ViewFilter {
     }
   }
 
-  /// The next: behind all that anybody was in, or was about to be in.
+  /// The next generation of a lineage: one above all that any member has installed or stored.
   fn generation(lineage: Stamp): int {
     var most = 0
     for r in values(reports) {
@@ -239,7 +252,7 @@ machine ViewFilter {
     }
   }
 
-  /// Who is named although behind begins a new lineage: its next generation may be somebody else's.
+  /// The next view of the winning part. A named part that is behind starts a new lineage, since its next generation may be taken.
   fn goesOn(part: Node): Outcome = match reports[part].view {
     None => Waits(Nobody)
     Some(old) => Goes(viewOf(if behind(part) then at else old.id.lineage, alike(part), old.members))
@@ -267,7 +280,7 @@ machine ViewFilter {
     emit Published(position: Position(at: at, position: position), event: event)
   }
 
-  /// Everything heard so far is about what is over.
+  /// Starts an exchange, and discards the messages of the previous one.
   routine begin() {
     become Exchanging
     reports := {}
@@ -277,14 +290,14 @@ machine ViewFilter {
     report()
   }
 
-  /// Nothing is said of a ring before both sources have told of it.
+  /// Multicasts this node's report, once both the ring and its quorum result are known.
   routine report() {
-    when verdict is Some(quorate) else "quorum has not told of this ring yet"
+    when verdict is Some(quorate) else "the ring's quorum is not known yet"
     emit Cast(message: State(Report(at, incarnation, standing, view, company, memory, quorate, steady)))
   }
 
   routine judge() {
-    when members subset keys(reports) else "not everybody has reported"
+    when members subset keys(reports) else "some members have not reported"
     match outcome() {
       Waits(why) => {
         emit Judged(at: at, foreign: foreign())
@@ -326,7 +339,7 @@ machine ViewFilter {
     }
   }
 
-  /// What cannot be sent any more is said so.
+  /// Reports the pending messages as dropped.
   routine giveUp() {
     if pending != [] { emit Dropped(bodies: pending) }
     pending := []
@@ -335,19 +348,19 @@ machine ViewFilter {
   // ---------------------------------------------------------------- inputs: the ring, and quorum
 
   on start {
-    when config.enabled else "there are no views here"
+    when config.enabled else "this node has no group with views"
     incarnation := incarnation + 1
   }
 
   on CameAlong(members: along) {
-    when config.enabled else "there are no views here"
+    when config.enabled else "this node has no group with views"
     closing := true
-    // A first ring is come to from none.
+    // The transitional configuration of a first ring may be empty.
     company := company & (along + { self })
   }
 
   on RingInstalled(ring, members: installed) {
-    when config.enabled else "there are no views here"
+    when config.enabled else "this node has no group with views"
     steady := steady and verdict == Some(true)
     verdict := None
     at := Stamp(ring: ring, round: 0)
@@ -358,7 +371,7 @@ machine ViewFilter {
     closing := false
     position := 0
     publish(Nodes(installed))
-    if early is Some(told) and told.ring == ring { learn(told.quorate) }
+    if early is Some(result) and result.ring == ring { learn(result.quorate) }
     begin()
   }
 
@@ -370,15 +383,15 @@ machine ViewFilter {
     if verdict != before and (phase == Exchanging or phase == Blocked) { report() }
   }
 
-  routine learn(told: bool) {
-    let quorate = told and mostTakePart()
+  routine learn(ringQuorate: bool) {
+    let quorate = ringQuorate and mostTakePart()
     verdict := Some(quorate)
     early := None
     steady := steady and quorate
     publish(QuorumIs(quorate))
   }
 
-  /// Any two quorums must have a node in common that remembers: of those who take part it takes the most.
+  /// Any two quorums must share a node that stores views, so a majority of the participants is required too.
   fn mostTakePart(): bool = match config.participants {
     None => true
     Some(all) => 2 * size(members) > size(all)
@@ -389,7 +402,7 @@ machine ViewFilter {
   }
 
   on Heard(message, from: peer) {
-    when takesPart(peer) else "it takes no part"
+    when takesPart(peer) else "the sender is not a participant"
     match message {
       State(r) => hearState(peer, r)
       Ready(stamp) => hearReady(peer, stamp)
@@ -403,7 +416,7 @@ machine ViewFilter {
     }
   }
 
-  /// Who was evicted while its leave was on its way stays so.
+  /// Completes this process's leave. A process that was evicted in the meantime stays evicted.
   routine out() {
     if standing != Evicted {
       standing := Left
@@ -413,14 +426,14 @@ machine ViewFilter {
   }
 
   routine hearState(peer: Node, r: Report) {
-    when r.at == at else "of an exchange that is over"
+    when r.at == at else "the message belongs to another exchange"
     when phase == Exchanging or phase == Blocked else "decided"
     reports[peer] := r
     judge()
   }
 
   routine hearReady(peer: Node, stamp: Stamp) {
-    when stamp == at else "of an exchange that is over"
+    when stamp == at else "the message belongs to another exchange"
     when phase == Installing else "not asked"
     ready := ready + { peer }
     if members subset ready {
@@ -429,17 +442,17 @@ machine ViewFilter {
   }
 
   routine hearName(stamp: Stamp, who: Node) {
-    when stamp == at and phase == Blocked else "nothing waits for it"
+    when stamp == at and phase == Blocked else "no decision is pending"
     when match get(reports, who) {
       None => false
       Some(r) => r.standing == Active or r.standing == Clean and active() == {}
     }
-      else "it has no state to go on with"
+      else "the named node has no state to continue from"
     named := Some(who)
     judge()
   }
 
-  /// A process came or went within the ring.
+  /// Starts another exchange on the same ring, because a process entered or left.
   routine again() {
     when members != {} else "there is no ring yet"
     at := at with { round: at.round + 1 }
@@ -477,10 +490,10 @@ machine ViewFilter {
     emit Cast(message: Leaves(incarnation))
   }
 
-  /// Who comes with state is dirty, and goes on in nobody's company: what it missed since, nobody knows. What was written down
-  /// after its view it was not in.
+  /// A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
+  /// any view stored after its own.
   on Returns(known: id) {
-    when standing == Left else "only who left comes back"
+    when standing == Left else "only a process that left can rejoin"
     standing := Active
     match view {
       Some(v) where v.id == id => ignore "the view that this node knows"
@@ -508,5 +521,5 @@ machine ViewFilter {
   }
 }
 
-/// A verdict of quorum, kept until its ring comes.
+/// A quorum result that is held until its ring is installed.
 type Early = { ring: Ring, quorate: bool }

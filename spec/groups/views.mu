@@ -1,65 +1,69 @@
-/// A group with views on a corosync node: between the filter of spec/groups/view-filter, the ring, votequorum, and the process of the
-/// group on this node, which is a client of the node. A node has one such group, and one process in it.
+/// The service for a group with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
+/// to the local process, which is a client of the node. A node has one such group, with one process in it.
 ///
-/// What the filters say to each other rides in the ring's one order, behind the synchronisation of services, as what process
-/// groups say does. On the wire it is a multicast to a closed process group of that name, in which nobody is a member:
-/// corosync carries it in its order and hands it to none of its clients.
+/// Messages. The filters' messages travel as `FilterMcast` in the ring's total order, after the synchronisation of services. On the
+/// wire this is a multicast to a closed process group without members, so corosync orders it and delivers it to no client. Clients use
+/// the `View…` signals below.
+///
+/// In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
+/// `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
+///
+/// `Viewed2` and the models derived from it (groups/models/views) check the invariants of groups/properties. `Viewed2Says` also checks
+/// that flow control counts exactly the pending messages (`owed`).
 
 use totem/types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, GroupMessage, ViewId
 use votequorum/votequorum: QuorumChanged
 use groups/view-filter: Cast, Heard, CameAlong, RingInstalled, Quorum, ToGroup, LeaveGroup, Returns, Restarted, Gone,
   Received, Dropped, Published, Event, Position
 
-/// What becomes of a request; the names are those of cs_error_t.
+/// The result of a request. The names are those of cs_error_t.
 type ViewResult = Ok | TryAgain | Exist | NotExist | InvalidParam | Access | TooBig | NotSupported
 
 // ------------------------------------------------------------------ between the service and its clients on this node
 
-/// From a client, a number that whoever runs the node gives out: its process wants to be in the group; without state, or with
-/// that of a view.
+/// From a client, which the host identifies by a number: join the group, without state or with the state of `view`.
 signal ViewJoin(client: int, group: text, view: ViewId?)
 signal ViewLeave(client: int)
 /// Multicast this in the view that is installed, or in the next; `size` is in bytes.
 signal ViewSend(client: int, body: text, size: int)
-/// The client is gone, without a word or with one.
+/// The client has finalised or disconnected.
 signal ViewFinalize(client: int)
 
-/// To a client: what becomes of its last request.
+/// To a client: the result of its last request.
 signal ViewAnswer(client: int, result: ViewResult)
-/// To the client whose process is in the group: what happens to its membership, a message of the view, and how many of its
-/// messages, all that it had not got back, were not sent and will not be.
+/// To the client in the group: a membership event, a message of the view, and the number of its undelivered messages that were dropped.
 signal ViewEvent(client: int, position: Position, event: Event)
 signal ViewDeliver(client: int, view: ViewId, body: text, node: Node)
 signal ViewDropped(client: int, count: int)
-/// It is out of the group, as it wished.
+/// To a client: its leave is complete.
 signal ViewLeft(client: int)
 
-/// The process of the group on this node. `Going`: its leave is on its way.
+/// The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted.
 type Presence = Present | Going | Outcast
 type Process = { client: int, presence: Presence }
 
-/// The largest message. What is larger is sent in parts: a node keeps them until they are back, and sends them again in the
-/// next view.
+/// The size of the largest message. Clients split larger data, because a node retains each message until it is delivered back, and
+/// resends it in the next view.
 const largest: int = 65_536
-/// What a message takes beside its body, in bytes.
+/// The size of a message's headers, in bytes.
 const overhead: int = 200
 
 machine Views {
   config {
     /// The name of the group; without one this node has none.
     group: text? = None
-    /// How many bytes of its process a node has under way, or keeps for the next view, before it has to try again.
+    /// The number of bytes that may be in flight or retained for the next view before the process gets `TryAgain`.
     underWay: int = 1_048_576
   }
   state {
     ours: Process? = None
-    /// The last process with state had to go, and nobody has started anew since.
+    /// The last process with state was evicted, and no clean process has joined since.
     evicted: bool = false
     /// The sizes of its messages that have not come back yet, overhead included.
     owed: list<int> = []
     ring: Ring? = None
     synchronised: bool = false
-    /// What waits for the end of the synchronisation.
+    /// The messages that wait for the end of the synchronisation.
     held: list<GroupMessage> = []
   }
 
@@ -92,7 +96,7 @@ machine Views {
     }
   }
 
-  /// Who was evicted starts anew, or not at all. Nobody has been in a view of a ring that is still to come.
+  /// Checks a join with state. After an eviction only a clean process may join, and the view cannot belong to a future ring.
   fn claim(view: ViewId): ViewResult = match ring {
     None => TryAgain
     Some(now) => if evicted then Access else if view.lineage.ring.seq > now.seq then InvalidParam else Ok
@@ -112,7 +116,7 @@ machine Views {
     go(one)
   }
 
-  /// Of who was evicted the others know that it is not there.
+  /// An evicted process leaves without a message, because the other nodes have already excluded it.
   routine go(one: Process) {
     if one.presence == Outcast {
       ours := None
@@ -128,7 +132,7 @@ machine Views {
       Some(one) where one.client == client and one.presence == Present => {
         let result = capacity(bytes)
         emit ViewAnswer(client, result: result)
-        when result == Ok else "there is no room for it"
+        when result == Ok else "the message is too large, or the send queue is full"
         owed := append(owed, bytes + overhead)
         emit ToGroup(body)
       }
@@ -141,7 +145,7 @@ machine Views {
     else if owed != [] and sum(owed) + bytes + overhead > config.underWay then TryAgain
     else Ok
 
-  // ---------------------------------------------------------------- what the process is told
+  // ---------------------------------------------------------------- notifications to the process
 
   on Published(position, event) {
     when ours is Some(one) else "nobody is in the group here"
@@ -165,7 +169,7 @@ machine Views {
     emit ViewDropped(client: one.client, count: size(bodies))
   }
   on Gone {
-    when ours is Some(one) and one.presence == Going else "another one is there already"
+    when ours is Some(one) and one.presence == Going else "no leave is pending"
     ours := None
     emit ViewLeft(client: one.client)
   }
@@ -173,7 +177,7 @@ machine Views {
   // ---------------------------------------------------------------- the ring, and quorum
 
   on Cast(message) {
-    when config.group is Some(group) else "there are no views here"
+    when config.group is Some(group) else "this node has no group with views"
     if synchronised {
       emit Multicast(payload: FilterMcast(group, message))
     } else {
@@ -184,19 +188,19 @@ machine Views {
     when payload is FilterMcast(group, message) and config.group == Some(group) else "of another service"
     emit Heard(message, from: peer)
   }
-  /// Handed on from here, so that the filter hears them in their order among messages.
+  /// This machine forwards configuration changes, so that the filter receives them in order with the messages.
   on Transitional(ring, members) {
-    when config.group is Some(_) else "there are no views here"
+    when config.group is Some(_) else "this node has no group with views"
     emit CameAlong(ring, members: members)
   }
   on Regular(ring: installed, members) {
-    when config.group is Some(_) else "there are no views here"
+    when config.group is Some(_) else "this node has no group with views"
     ring := Some(installed)
     synchronised := false
     emit RingInstalled(ring: installed, members: members)
   }
   on SyncDone(ring: done) {
-    when config.group is Some(_) and ring == Some(done) else "there are no views here, or the ring is an earlier one"
+    when config.group is Some(_) and ring == Some(done) else "views are disabled, or the ring is an earlier one"
     synchronised := true
     for message in held {
       if config.group is Some(group) { emit Multicast(payload: FilterMcast(group, message)) }
@@ -205,7 +209,7 @@ machine Views {
   }
 
   on QuorumChanged(quorate) {
-    when config.group is Some(_) else "there are no views here"
+    when config.group is Some(_) else "this node has no group with views"
     when ring is Some(now) else "there is no ring yet"
     emit Quorum(ring: now, quorate: quorate)
   }

@@ -1,12 +1,12 @@
-/// What a node may show its clients of quorum. Models, the simulation and `muster conform` check this text.
+/// The invariant on the quorum state that a node reports to its clients. Models, simulations and `muster conform` check it.
 
 use totem/types: Ring, Regular
 use votequorum/votequorum: QuorumChanged, QuorumReported
 
-/// Without a ring in worlds of views, where no machine installs one.
+/// A node's latest quorum decision. `ring` is `None` under an abstract membership, where no machine installs a ring.
 type Judgement = { ring: Ring?, members: set<Node>, quorate: bool }
 
-/// A ring is shown as quorate only by the verdict on that ring, never by that of the ring before.
+/// A ring is reported as quorate only by a decision on that ring, never by the decision on its predecessor.
 monitor QuorumOfItsRing {
   state {
     installed: map<Node, Ring> = {}
@@ -17,7 +17,7 @@ monitor QuorumOfItsRing {
     latest[node] := Judgement(ring: get(installed, node), members: members, quorate: quorate)
   }
   on QuorumReported(verdict) at node {
-    when verdict.quorate else "it claims nothing"
+    when verdict.quorate else "the ring is not reported as quorate"
     assert decidedOnItsRing: match get(latest, node) {
       // A trace may begin after the verdict on an earlier ring.
       None => get(installed, node) != Some(verdict.ring)

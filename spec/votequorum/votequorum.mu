@@ -1,8 +1,30 @@
-/// Votequorum as corosync 3.1 decides it (votequorum(5)): which partition may act.
+/// The quorum provider of corosync 3.1 (votequorum(5)). Each node counts the votes of its ring (one corosync membership) and decides
+/// whether its partition is quorate.
 ///
-/// Where corosync does not do what its manual promises, this does (`Manual`), and `Corosync31` does as corosync 3.1 does.
-/// Meant differently in both: node ids order as the positive numbers they are, a node of a cluster without a quorum
-/// device says nothing about one, and the extra information of a device is not carried.
+/// Messages. Members multicast four payloads in the ring's total order: `NodeInfo` (the votes, expected votes and flags of a node, or
+/// the votes of the quorum device), `Reconfigure` (a change at run time), `DeviceRegistration` and `DeviceRename`. The result is the
+/// signal `QuorumChanged`. The signals are declared in `votequorum/messages`.
+///
+/// A normal run:
+///
+/// 1. A ring is installed (`Regular`). The node stops counting the members that left, and clients still see the previous ring.
+/// 2. Each member multicasts its `NodeInfo`. `receiveNodeInfo` records it, and `recount` computes the votes needed for quorum.
+/// 3. `updateQuorum` compares them with the votes present, and applies wait_for_all, auto_tie_breaker and master_wins.
+/// 4. When the synchronisation ends, `activate` emits `QuorumChanged`. A live quorum device must first poll or time out.
+///
+/// Invariants of a plain majority. `votequorum/models/invariants` has the full list, and `votequorum/models/configurations` has the
+/// counterexamples for options that break them.
+///
+/// - At most one partition is quorate: `oneQuorate`, in `Majority3` and `Majority5`, and with a quorum device in `Device4`.
+/// - The members of a partition agree on quorum: `agreed`, in the same models.
+/// - Consecutive quorate memberships share a node: `continuous`, in `Kept` and `Primary3`.
+/// - No ring is reported with the quorum of its predecessor: `decidedOnItsRing`, in `Kept` and `Device2`.
+///
+/// Parts: `votequorum/reconfiguration` (changes at run time), `votequorum/device` (the quorum device), `votequorum/status` (queries).
+///
+/// Where corosync differs from its manual, the setting `promises` selects the behaviour. Both choices differ from corosync in three
+/// ways: node ids are ordered as positive numbers, a node without a quorum device sends no `NodeInfo` for one, and a device's extra
+/// information is not carried.
 
 use totem/types: Ring, Flag, Change, Multicast, Deliver, Regular, Leave
 use totem/sync: Turn, Speak, Activate, Hold, Release
@@ -10,46 +32,45 @@ use totem/sync: Turn, Speak, Activate, Hold, Release
 /// auto_tie_breaker and auto_tie_breaker_node.
 type TieBreaker = Off | Lowest | Highest | Listed(list<Node>)
 
-/// quorum.device: a third party with votes of its own, which each node casts while its own connection to it says so. It polls
-/// within `timeout`, and within `syncTimeout` after a new ring. Without votes it has one less than the nodes have, each of
-/// which must have one.
+/// quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
+/// must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
+/// together, and each node must have one vote.
 type Device = { votes: int?, timeout: duration, syncTimeout: duration }
 
-/// What may change while a node runs; `votes` by node, empty without a nodelist.
+/// The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
 type Settings = { votes: map<Node, int>, expectedVotes: int?, twoNode: bool, device: Device? }
 
-/// The manual's promises, or what corosync 3.1 makes of them: quorum in eight bits, allow_downscale below its floor,
-/// expected_votes_tracking that never reaches the disk, and an end to wait_for_all that also ends what operators set.
+/// Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
+/// below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
+/// wait_for_all is cancelled.
 type Promises = Manual | Corosync31
 
-/// What a node knows of another, or of itself; only members count.
+/// A node's record of another node or of itself. Only the votes of members count.
 type Standing = { votes: int, expected: int, flags: set<Flag>, member: bool }
 type NodeState = Member | Dead | Departing
 
-/// Quorum with the ring on which it was decided.
+/// A quorum state, with the ring on which it was decided.
 type RingQuorum = { ring: Ring, members: set<Node>, quorate: bool }
 type VoteCount = { total: int, quorum: int, expected: int, highestExpected: int }
 
 type Request = SetExpected | SetVotes | ReadConfig | Register | Unregister | Rename | Poll | AllowMasterWins
-/// As cs_error_t of libvotequorum names them.
+/// The result of a request. The variants correspond to libvotequorum's cs_error_t.
 type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists | TryAgain | WrongRing
 
-// ---------------------------------------------------------------- for whoever runs on this node
-
-/// The verdict: told after each sync, and when it changes between two.
+/// The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
 signal QuorumChanged(quorate: bool, members: set<Node>, total: int, quorum: int, expected: int)
-/// What clients are shown: at each new ring, at each verdict, and in answer to `GetQuorum`. While a ring is synchronised it is
-/// still the previous ring with its verdict.
+/// The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
+/// synchronisation it still describes the previous ring.
 signal QuorumReported(verdict: RingQuorum)
 signal GetQuorum
-/// Also in answer: the votes on that ring, and every node that was ever heard of. `undecided`: the ring that is being
-/// synchronised, which is never quorate.
+/// The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
+/// being synchronised, which is never quorate.
 signal VotesReported(votes: VoteCount, nodes: map<Node, NodeState>, undecided: RingQuorum?)
-/// What the quorum device is told of a new ring; its polls carry the ring.
+/// Notifies the quorum device of a new ring. Its polls must name that ring.
 signal NodeListChanged(ring: Ring, members: set<Node>)
 signal ExpectedVotesChanged(expected: int)
 signal Answered(request: Request, answer: Answer)
-/// votequorum_getinfo(3): of a node, ourselves without one. `total` counts the device as that node does.
+/// votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
 signal GetInfo(about: Node?)
 signal Info(
   node: Node,
@@ -69,25 +90,22 @@ signal Info(
   deviceName: text?,
   deviceVotes: int
 )
-/// There is no such node.
+/// The answer to `GetInfo` for an unknown node.
 signal NoInfo(node: Node)
-
-// ---------------------------------------------------------------- what an operator may ask
 
 /// votequorum_setexpected(3) and votequorum_setvotes(3).
 signal SetExpectedVotes(expected: int)
 signal SetNodeVotes(node: Node, votes: int)
-/// The same for node 0, the quorum device.
+/// votequorum_setvotes(3) for node 0, the quorum device.
 signal SetDeviceVotes(votes: int)
 /// quorum.cancel_wait_for_all.
 signal CancelWaitForAll
 /// The configuration was read again (corosync-cfgtool -R), here as on every node.
 signal Reload(settings: Settings, succeeded: bool)
-/// The node is to stop in good order; `Leave` follows when the others have heard.
+/// Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
 signal ShutDown
 
-// ---------------------------------------------------------------- what this node's quorum device asks
-
+/// This signal and the following four are requests from this node's quorum device.
 signal RegisterDevice(name: text)
 signal UnregisterDevice(name: text)
 signal RenameDevice(old: text, new: text)
@@ -102,7 +120,7 @@ fn allHaveOne(votes: map<Node, int>): bool = nodelistVotes(votes) == size(votes)
 fn membersOf(known: map<Node, Standing>): map<Node, Standing> = { n: s for n, s in known where s.member }
 fn votesOf(known: map<Node, Standing>): int = sum([s.votes for n, s in membersOf(known)])
 
-/// The device's votes; none are known when they cannot be derived.
+/// The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
 fn votesOfDevice(s: Settings): int? = match s.device {
   None => Some(0)
   Some(d) => match d.votes {
@@ -111,7 +129,7 @@ fn votesOfDevice(s: Settings): int? = match s.device {
   }
 }
 
-/// quorum.expected_votes, else what the nodelist has, together with a device whose votes follow from it.
+/// Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
 fn expectedOf(s: Settings): int =
   s.expectedVotes
     ?? nodelistVotes(s.votes)
@@ -120,7 +138,7 @@ fn expectedOf(s: Settings): int =
         Some(d) => if d.votes == None then votesOfDevice(s) ?? 0 else 0
       }
 
-/// The device has votes, and at least two are left for the nodes.
+/// Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
 fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
   None => false
   Some(v) =>
@@ -131,20 +149,21 @@ fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
       }
 }
 
-/// When a member of a new ring says what it brings: as it is installed; in its turn, when it may have heard others, as
-/// worlds of views give turns; or in the turn of its service (`Sync`), which also says when all are through.
+/// When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
+/// membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
+/// end of the exchange.
 type Speaking = AtOnce | InTurn | Synchronised
 
 machine Votequorum {
   config {
     /// quorum_votes of each node of the nodelist.
     votes: map<Node, int>
-    /// quorum.votes: of a node that is not in the nodelist.
+    /// quorum.votes: the votes of this node if it is not in the nodelist.
     ownVotes: int = 1
-    /// quorum.expected_votes; without it the sum of the nodelist's votes.
+    /// quorum.expected_votes. It defaults to the sum of the nodelist's votes.
     expectedVotes: int? = None
     twoNode: bool = false
-    /// quorum.wait_for_all; without it as two_node.
+    /// quorum.wait_for_all. It defaults to the value of two_node.
     waitForAll: bool? = None
     tieBreaker: TieBreaker = Off
     lastManStanding: bool = false
@@ -154,7 +173,7 @@ machine Votequorum {
     device: Device? = None
     promises: Promises = Manual
     speaking: Speaking = AtOnce
-    /// In models: a registered device polls in time, always.
+    /// For models: assumes that a registered device always polls in time.
     steadyDevice: bool = false
   }
 
@@ -186,7 +205,7 @@ machine Votequorum {
     settings: Settings = given()
     ring: Ring = Ring(rep: self, seq: 0)
     known: map<Node, Standing> = { self: newcomer() }
-    /// Of nodes that went, what they said last: for whoever asks.
+    /// The last records of nodes that have left. Queries and votequorum_setvotes(3) use them.
     departed: map<Node, Standing> = {}
     /// The members of the ring, and those of the one before.
     current: set<Node> = {}
@@ -194,27 +213,27 @@ machine Votequorum {
     quorum: int = 0
     quorate: bool = false
     waiting: bool = waitsWith(config.twoNode)
-    /// With a tie-breaker, the lowest and the highest member when the votes last sufficed; they never did at first.
+    /// With a tie-breaker, the lowest and the highest member when the votes last reached quorum.
     lowest: Node? = None
     highest: Node? = None
-    /// last_man_standing stands only while every node has one vote.
+    /// Whether last_man_standing is in effect. A node with more than one vote disables it.
     standing: bool = config.lastManStanding
-    /// The votes to expect as they were last configured; allow_downscale goes no lower.
+    /// The expected votes as last configured. allow_downscale does not go below them.
     floor: int = expectedOf(given())
-    /// Between the installation of a ring and its activation.
+    /// True between the installation of a ring and its activation.
     syncing: bool = false
     heard: set<Node> = {}
-    /// Meanwhile, how the last active ring ended. `concluded` is only copied and emitted, never passed through a function: that
-    /// keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
+    /// While `syncing`, the final state of the last active ring. `concluded` is only copied and emitted, never passed through a
+    /// function. That keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
     concluded: RingQuorum = RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)
     concludedVotes: VoteCount? = None
-    /// Of the quorum device. A reload may forbid it to operate.
+    /// The state of the quorum device. A reload with conflicting options clears `operable`.
     deviceVotes: int = votesOfDevice(given()) ?? 0
     deviceName: text? = None
     registering: text? = None
     masterWins: bool = false
     operable: bool = true
-    /// The ring of its last poll; and whether this ring waits for one.
+    /// The ring of the device's last poll. `awaited` is true while the current ring waits for a poll.
     polledOn: Ring? = None
     awaited: bool = false
   }
@@ -226,22 +245,22 @@ machine Votequorum {
   timer shrink = config.window
   timer poll = 10s
 
-  // ---------------------------------------------------------------- what the configuration comes to
+  // ---------------------------------------------------------------- effective configuration
 
   fn given(): Settings =
     Settings(votes: config.votes, expectedVotes: config.expectedVotes, twoNode: config.twoNode, device: config.device)
 
   fn waitsWith(twoNode: bool): bool = config.waitForAll ?? twoNode
   fn waits(): bool = waitsWith(settings.twoNode)
-  /// two_node gives way to a tie-breaker; the wait_for_all that it brought stays.
+  /// Whether two_node is in effect. A tie-breaker disables it, but not the wait_for_all that it implies.
   fn pair(): bool = settings.twoNode and config.tieBreaker is Off
-  /// In an odd cluster a tie-breaker without wait_for_all is off.
+  /// With an odd number of votes, a tie-breaker is disabled unless wait_for_all is set.
   fn tieBreakerWith(votes: map<Node, int>, twoNode: bool): TieBreaker =
     if nodelistVotes(votes) mod 2 == 1 and not waitsWith(twoNode) then Off else config.tieBreaker
   fn tieBreaker(): TieBreaker = tieBreakerWith(settings.votes, settings.twoNode)
   fn canBreakTies(votes: map<Node, int>, twoNode: bool): bool =
     config.tieBreaker is Off or not config.lastManStanding or not tieBreakerWith(votes, twoNode) is Off
-  /// allow_downscale brings expected_votes_tracking.
+  /// allow_downscale implies expected_votes_tracking.
   fn tracks(): bool = config.expectedVotesTracking or config.allowDownscale
 
   fn ownVotes(votes: map<Node, int>): int = get(votes, self) ?? config.ownVotes
@@ -254,8 +273,8 @@ machine Votequorum {
       member: true
     )
 
-  /// votequorum(5), "expected_votes_tracking": what was seen is the least. corosync puts it in the place of quorum.expected_votes,
-  /// even where that is more; and where nothing was seen yet, nothing: then only the nodelist counts.
+  /// The expected votes under expected_votes_tracking. In votequorum(5) the stored value is a lower bound. corosync uses it instead of
+  /// quorum.expected_votes, even if that is higher, and counts only the nodelist if no value is stored.
   fn tracked(s: Settings): int =
     if not tracks() then expectedOf(s)
     else if config.promises is Corosync31
@@ -266,13 +285,14 @@ machine Votequorum {
 
   fn mine(): Standing = known[self]
   fn members(): map<Node, Standing> = membersOf(known)
-  /// The members' votes, and those of the device where it casts them through this node.
+  /// The votes of the members, plus those of the device if it grants them to this node.
   fn total(): int = votesOf(known) + (if DeviceCastsVote in mine().flags then deviceVotes else 0)
-  /// What quorumtool shows as the highest expected.
+  /// The value that corosync-quorumtool shows as "Highest expected".
   fn highestExpected(): int = max([s.expected for n, s in members()] + [0])
   fn registered(): bool = DeviceRegistered in mine().flags
 
-  /// Half the expected votes, rounded up past the middle. It falls only when this recount may lower it.
+  /// The votes needed for quorum: a strict majority of `most` or of the votes present, whichever is higher. The result is below the
+  /// current quorum only with `mayShrink`, or with two_node.
   fn majority(most: int, mayShrink: bool): int {
     let needed = max((most + 2) div 2, (total() + 2) div 2)
     let here = size(members()) + (if DeviceCastsVote in mine().flags then 1 else 0)
@@ -283,7 +303,8 @@ machine Votequorum {
   /// corosync keeps quorum in eight bits.
   fn kept(needed: int): int = if config.promises is Corosync31 then needed mod 256 else needed
 
-  /// Exactly half is here, and the nodes that went cannot have quorum on their own.
+  /// Whether auto_tie_breaker grants quorum: half of the expected votes are present, the nodes that left are too few for quorum, and
+  /// the tie-breaker selects this partition.
   fn tieBroken(): bool =
     not config.tieBreaker is Off
       and total() == mine().expected div 2
@@ -305,11 +326,12 @@ machine Votequorum {
     Some(one) => one in members()
   }
 
-  /// master_wins: a member's vote of the device is enough.
+  /// master_wins: the partition is quorate if a member with master_wins has the device's vote.
   fn masterHere(): bool =
     masterWins and exists n, s in members(): DeviceMasterWins in s.flags and DeviceCastsVote in s.flags
 
-  /// Every change of votes, members or expectations ends here. `byCount`: what is here is all that is expected.
+  /// Recomputes quorum after a change of votes, members or expected votes. With `byCount`, the expected votes become the number of
+  /// voters present, as last_man_standing and allow_downscale require.
   routine recount(mayShrink: bool, byCount: bool) {
     let all = votesOf(known) + deviceVotes
     if all > mine().expected {
@@ -328,6 +350,7 @@ machine Votequorum {
     known := { n: if s.member then s with { expected: votes } else s for n, s in known }
   }
 
+  /// Decides whether this node is quorate, and announces a change unless a synchronisation is in progress.
   routine judge() {
     if waits() and waiting {
       when total() == mine().expected else "waiting for all cluster members"
@@ -361,16 +384,16 @@ machine Votequorum {
   }
 
   routine report() {
-    let acts = quorate and current != {}
+    let isQuorate = quorate and current != {}
     if syncing {
       emit QuorumReported(verdict: concluded)
     } else {
-      emit QuorumReported(verdict: RingQuorum(ring: ring, members: current, quorate: acts))
+      emit QuorumReported(verdict: RingQuorum(ring: ring, members: current, quorate: isQuorate))
     }
   }
   routine conclude() {
-    let acts = quorate and current != {}
-    concluded := RingQuorum(ring: ring, members: current, quorate: acts)
+    let isQuorate = quorate and current != {}
+    concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)
     concludedVotes := Some(voteCount())
   }
   fn voteCount(): VoteCount =
@@ -379,20 +402,20 @@ machine Votequorum {
   // ---------------------------------------------------------------- a new ring
 
   on start {
-    // What corosync 3.1 writes of the barrier does not reach the disk.
+    // corosync 3.1 fails to persist the barrier.
     if config.promises is Corosync31 { barrier := 0 }
     known[self].expected := tracked(given())
     floor := mine().expected
     recount(false, false)
   }
 
-  /// A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
+  /// A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`.
   on Regular(ring: installed, members: view) {
     if not syncing { conclude() }
     syncing := true
     heard := {}
     let gone = current - view
-    // Of one that was leaving it matters whether it says so again.
+    // A node that announced its leave stays in `known`, so that a repeated announcement is not taken for a change.
     departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }
     known := {
       n: if n in gone then s with { member: false } else s
@@ -400,10 +423,10 @@ machine Votequorum {
       where n not in gone or Leaving in s.flags
     }
     if size(view) > 1 { setFlag(First, false) }
-    let someWent = size(view) >= quorum and gone != {}
+    let lostMembers = size(view) >= quorum and gone != {}
     let breaksTies = not config.tieBreaker is Off and not tieBreaker() is Off
-    let tieHere = breaksTies and size(view) <= quorum and isHere(lowest)
-    if standing and (someWent or tieHere) { arm shrink }
+    let holdsTieBreaker = breaksTies and size(view) <= quorum and isHere(lowest)
+    if standing and (lostMembers or holdsTieBreaker) { arm shrink }
     previous := current
     current := view
     ring := installed
@@ -413,7 +436,7 @@ machine Votequorum {
     if config.speaking == AtOnce { introduce() }
   }
   on Speak {
-    when config.speaking == InTurn else "its turn comes otherwise"
+    when config.speaking == InTurn else "this node does not wait for Speak"
     introduce()
   }
   on Turn(service) {
@@ -455,19 +478,19 @@ machine Votequorum {
     concludedVotes := None
     announce()
   }
-  /// Without services a ring is active when all have been heard.
+  /// Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered.
   routine activateWhenHeard() {
     if syncing and not synchronised() and not awaited and current subset heard { activate() }
   }
 
-  // ---------------------------------------------------------------- what members say
+  // ---------------------------------------------------------------- delivered messages
 
   on Deliver(payload, from: peer) {
     match payload {
       NodeInfo(about, votes, expected, flags) => match about {
         None => hearDevice(peer, votes)
         Some(node) => {
-          when node == peer else "of somebody else"
+          when node == peer else "the message describes another node than its sender"
           hear(peer, votes, expected, flags)
           if not synchronised() { heard := heard + { peer } }
           activateWhenHeard()
@@ -484,12 +507,12 @@ machine Votequorum {
     }
   }
 
-  /// An inquorate node believes a quorate one, also about the votes to expect.
+  /// Records a member's `NodeInfo`. An inquorate node adopts the expected votes of a quorate one.
   routine hear(peer: Node, votes: int, expected: int, flags: set<Flag>) {
     let old = get(known, peer)
     let leaves = Leaving in flags
-    let believes = not quorate and Quorate in flags
-    if believes { known[self].expected := expected }
+    let adopts = not quorate and Quorate in flags
+    if adopts { known[self].expected := expected }
     let theirs = if Quorate in flags or tracks() then expected else mine().expected
     known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)
     departed := departed - { peer }
@@ -498,26 +521,24 @@ machine Votequorum {
       cancel shrink
     }
     if peer == self or First in flags or old != get(known, peer) {
-      recount(believes or leaves, leaves)
+      recount(adopts or leaves, leaves)
     }
-    let told = known[peer].flags
-    if waits() and Quorate in told and WaitingForAll not in told { wait(false) }
+    let peerFlags = known[peer].flags
+    if waits() and Quorate in peerFlags and WaitingForAll not in peerFlags { wait(false) }
     if peer == self and leaves { emit Leave }
   }
 
-  /// The device's votes never fall, but for what an inquorate node believes a quorate one.
+  /// Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one.
   routine hearDevice(peer: Node, votes: int) {
-    when peer in keys(known) else "of a node that has not been heard of"
-    let believes = not quorate and Quorate in known[peer].flags
-    let now = if believes then votes else max(deviceVotes, votes)
+    when peer in keys(known) else "the node is unknown"
+    let adopts = not quorate and Quorate in known[peer].flags
+    let now = if adopts then votes else max(deviceVotes, votes)
     when now != deviceVotes else "nothing new"
     deviceVotes := now
     recount(false, false)
   }
 
-  // ---------------------------------------------------------------- changes at run time
-
-  /// Every node applies it where it is delivered, its sender too.
+  /// Applies a delivered `Reconfigure`. Every member does so, including the sender.
   routine reconfigure(about: Node?, change: Change) {
     match change {
       ExpectedVotes(votes) => {
@@ -531,7 +552,7 @@ machine Votequorum {
         match about {
           None => deviceVotes := votes
           Some(node) => {
-            when heardOf(node) else "of a node that has not been heard of"
+            when heardOf(node) else "the node is unknown"
             setVotes(node, votes)
           }
         }
@@ -544,7 +565,7 @@ machine Votequorum {
     }
   }
 
-  /// Not below what is here, and not so high that a quorate cluster would lose quorum.
+  /// The expected votes may not be below the votes present, nor so high that a quorate cluster would lose quorum.
   on SetExpectedVotes(expected) {
     let fits = expected > 0 and expected >= total() and (not quorate or majority(expected, true) <= total())
     emit Answered(request: SetExpected, answer: if fits then Ok else InvalidParameter)
@@ -553,7 +574,7 @@ machine Votequorum {
     emit Multicast(payload: Reconfigure(about: Some(self), change: ExpectedVotes(expected)))
   }
 
-  /// Not so many, nor so few, that quorum would be out of reach.
+  /// The request is refused if the new votes would put quorum out of reach.
   on SetNodeVotes(node, votes) {
     if not heardOf(node) { emit Answered(request: SetVotes, answer: NameNotFound) }
     when heardOf(node) else "no such node was ever a member"
@@ -562,7 +583,7 @@ machine Votequorum {
     let fits = keepsQuorumInReach(votes)
     emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
     if not fits { setVotes(node, before) }
-    when fits else "so many, or so few, that quorum would be out of reach"
+    when fits else "the votes would put quorum out of reach"
     emit Multicast(payload: Reconfigure(about: Some(node), change: NodeVotes(votes)))
   }
 
@@ -572,7 +593,7 @@ machine Votequorum {
     let fits = keepsQuorumInReach(votes)
     emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
     if not fits { deviceVotes := before }
-    when fits else "so many, or so few, that quorum would be out of reach"
+    when fits else "the votes would put quorum out of reach"
     emit Multicast(payload: Reconfigure(about: None, change: NodeVotes(votes)))
   }
 
@@ -586,25 +607,25 @@ machine Votequorum {
   }
 
   on CancelWaitForAll {
-    // Corosync clears the key that it was asked by, and takes that for a change of its configuration.
+    // corosync clears the cmap key of the request, and treats that as a change of its configuration.
     if config.promises is Corosync31 { configureAnew() }
     emit Multicast(payload: Reconfigure(about: Some(self), change: WaitForAllCancelled))
   }
 
-  /// votequorum(5): votes, quorum_votes, expected_votes and two_node change at run time, and the device.
+  /// A reload may change votes, quorum_votes, expected_votes, two_node and the quorum device (votequorum(5)).
   on Reload(settings: new, succeeded) {
     let usable =
       succeeded
         and (new.expectedVotes is Some(_) or new.votes != {})
         and (not standing or canBreakTies(new.votes, new.twoNode))
     emit Answered(request: ReadConfig, answer: if usable then Ok else InvalidParameter)
-    // A file that was read and is of no use is answered with how the node goes on.
+    // If the file was read but is unusable, the node multicasts its unchanged state.
     if succeeded and not usable {
       say()
       sayDevice()
     }
-    when usable else "what was configured before goes on"
-    // Of two_node and a device the one goes on that is there already.
+    when usable else "the previous configuration stays in effect"
+    // If both two_node and a device are configured, a registered device wins. Otherwise two_node does.
     let pairs = new.twoNode and not (new.device is Some(_) and registered())
     settings := new with { twoNode: pairs }
     operable :=
@@ -612,13 +633,13 @@ machine Votequorum {
     configureAnew()
   }
 
-  /// What operators set since is forgotten, by all.
+  /// Applies `settings` and multicasts the result. This overrides the votes and expected votes that operators have set.
   routine configureAnew() {
     let old = mine()
     known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }
     floor := mine().expected
     deviceVotes := votesOfDevice(settings) ?? deviceVotes
-    // wait_for_all does not begin anew, but it ends with the two_node that brought it.
+    // A reload never restarts wait_for_all, but ends it if the two_node that implied it is removed.
     if not waits() { wait(false) }
     say()
     sayDevice()
@@ -630,7 +651,7 @@ machine Votequorum {
     }
   }
 
-  /// Only with allow_downscale a node that leaves is told from one that is lost.
+  /// Only allow_downscale distinguishes a node that leaves cleanly from one that is lost.
   on ShutDown {
     if config.allowDownscale {
       setFlag(Leaving, true)
@@ -640,15 +661,13 @@ machine Votequorum {
     }
   }
 
-  /// last_man_standing_window is over: those who are here are all that is expected.
+  /// last_man_standing_window has expired. The expected votes fall to the number of members.
   on shrink {
     when quorate else "only a quorate partition lowers its expectations"
     recount(true, true)
   }
 
-  // ---------------------------------------------------------------- the quorum device
-
-  /// The ring is not active before the device has polled on it, or its time is over.
+  /// Delays the activation of the ring until the device has polled on it or timed out.
   routine awaitDevice() {
     awaited := true
     expectPoll(
@@ -672,7 +691,7 @@ machine Votequorum {
     else if deviceName != Some(name) then InvalidParameter
     else Ok
 
-  /// All nodes have one device, by name: the first that is registered.
+  /// All nodes share one device name: the first that is registered.
   on RegisterDevice(name) {
     let answer =
       if not operable then Access
@@ -689,10 +708,10 @@ machine Votequorum {
   }
 
   routine hearRegistration(peer: Node, name: text) {
-    when name != "" else "a device without a name"
-    when peer != self or registering is Some(_) else "said of a new ring"
+    when name != "" else "the device has no name"
+    when peer != self or registering is Some(_) else "this is the node's own repetition for a new ring"
     deviceName := Some(deviceName ?? name)
-    when peer == self else "of another node's connection"
+    when peer == self else "another node registered the device"
     registering := None
     if deviceName == Some(name) {
       setFlag(DeviceRegistered, true)
@@ -726,7 +745,7 @@ machine Votequorum {
     emit Multicast(payload: DeviceRename(old: old, new: new))
   }
 
-  /// A poll counts on the ring that it is about: the device has seen who is here.
+  /// A poll counts only if it names the current ring, which shows that the device has seen this membership.
   on PollDevice(name, castsVote, ring: theirs) {
     let answer = if operable and registered() and theirs != ring then WrongRing else refusal(name)
     emit Answered(request: Poll, answer: answer)
@@ -758,15 +777,13 @@ machine Votequorum {
     masterWins := allowed
   }
 
-  /// The device has gone silent.
+  /// The device did not poll in time, so its vote no longer counts.
   on poll {
-    when DeviceAlive in mine().flags else "it never spoke"
+    when DeviceAlive in mine().flags else "the device is not alive"
     known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }
     say()
     noLongerAwait()
   }
-
-  // ---------------------------------------------------------------- for quorumtool
 
   on GetQuorum {
     report()

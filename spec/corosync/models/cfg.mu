@@ -4,20 +4,20 @@ use totem/types: Multicast, Deliver, Regular
 use corosync/cfg: Cfg, ShutdownMode, AskKill, AskReload, AskShutdown, ReplyToShutdown, CfgAnswered, TrackShutdowns,
   UntrackShutdowns, CfgClientGone, KillOrdered, ReloadOrdered, ShutdownOrdered
 
-/// What a client does next. Clients are synchronous: one that waits for an answer can only disconnect.
+/// A client's next action. Clients are synchronous: one that waits for an answer can only disconnect.
 type CfgDeed = Tracks | Untracks | Agrees | Refuses | Disconnects | Proposes | Forces | Reloads
 signal ClientActs(client: int, deed: CfgDeed)
 signal OperatorKills(node: Node)
 
-/// The clients of one node, and what they have seen: the properties rely on this, and not on the state of `Cfg`.
+/// The clients of one node and their observations. The properties rely on these, not on the state of `Cfg`.
 machine CfgClients {
   state {
     gone: set<int> = {}
     tracking: set<int> = {}
-    /// They wait for the answer to a shutdown, or to a reload.
+    /// The clients that wait for the answer to a shutdown, and those that wait for a reload.
     proposers: map<int, ShutdownMode> = {}
     reloading: set<int> = {}
-    /// Since the last proposal that found none open.
+    /// The clients that have agreed since the current proposal was opened.
     agreed: set<int> = {}
     granted: bool = false
     overruled: bool = false

@@ -14,7 +14,7 @@ model Three of RingRules {
     restarts
     timers early <= 0
   }
-  /// The last three of a group with views, which runs have and the models here have not.
+  /// The last three monitors check a group with views. Recorded runs may have one, but these models do not.
   monitors QuorumOfItsRing, RingIds, Synchrony, StampOrder, SameVerdict
   within rings: forall n in nodes: n.heardSeq <= 5
   within hops: forall n in nodes: n.myHop <= 20
@@ -25,7 +25,7 @@ model Three of RingRules {
 
 fn acts(n: Corosync): bool = n.quorate and not n.syncing and n.current != {}
 
-/// Where either side of a split may have quorum: what is left to judge a run by.
+/// With two_node, both sides of a split may be quorate. This model has the remaining properties for checking recorded runs.
 model Pair2 of RingRules {
   nodes 2 of Corosync {
     Evs { peers: nodes },
@@ -38,8 +38,7 @@ model Pair2 of RingRules {
   monitors QuorumOfItsRing, RingIds, Synchrony, StampOrder, SameVerdict
 }
 
-/// Two whole nodes without faults, whose messages keep their order on the way: they form a ring, synchronise, and act
-/// together.
+/// Two complete nodes without faults, over FIFO links. They form a ring, synchronise, and become quorate.
 model Two of Three {
   nodes 2 { Evs { seqnoUnchanged: 0 } }
   monitors QuorumOfItsRing, RingIds
@@ -59,7 +58,7 @@ model Two of Three {
   expect holds, distinct 170_561
 }
 
-/// One of them stops, also in the middle of a step, and comes back.
+/// One node crashes, possibly in the middle of a step, and restarts.
 model TwoCrash of Two {
   world { crashes <= 1  restarts }
   expect holds, distinct 804_428

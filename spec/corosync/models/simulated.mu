@@ -1,5 +1,5 @@
-/// Drills of whole nodes: the ring, packing into datagrams, synchronisation, process groups and votequorum, with a client on
-/// each node that joins a group, speaks and leaves while the network falls apart.
+/// Simulations of complete nodes: the ring, packing into datagrams, synchronisation, process groups and votequorum. A client on each
+/// node joins a group, sends messages and leaves while the network partitions.
 
 use totem/types: Ring, Regular
 use totem/evs: Evs
@@ -13,13 +13,13 @@ use totem/models/evs: RingIds
 use votequorum/models/primary: PrimaryComponents
 use totem/models/simulated: Tick, Calm
 
-/// The client on this node says its next word, or first goes into the group.
+/// The client on this node sends its next message, or first joins the group.
 signal Call
-/// It leaves, and says so, or it does not.
+/// The client leaves cleanly (`Quit`) or disconnects (`Vanish`).
 signal Quit
 signal Vanish
 
-/// What a client says, one after the other and again from the start: so a listener knows what comes next.
+/// A client sends these messages cyclically, so a receiver knows which one comes next.
 const words: list<text> = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m"]
 
 machine GroupCaller {
@@ -58,16 +58,16 @@ machine GroupCaller {
   }
 }
 
-/// Who listens to whom.
+/// A receiving node, and the node that it receives from.
 type Ear = { node: Node, of: Node }
 
-/// What the clients of one group are told of each other.
+/// Checks the membership changes and messages that the clients of one group receive.
 monitor Calls {
   state {
     views: map<Node, set<Node>> = {}
-    /// The word that comes next, once one was heard.
+    /// The index of the next expected message, once one has been received.
     next: map<Ear, int> = {}
-    /// Nodes of which a client left at some time, or that died.
+    /// The nodes that have crashed, or whose client has ever left.
     quit: set<Node> = {}
   }
 
@@ -94,7 +94,7 @@ monitor Calls {
       None => forget(node)
       Some(before) => assert explained: before + came - went == now and went subset before and not came meets before
     }
-    // A client that is there goes only with its node.
+    // A client that has not left is removed only with its node.
     assert forAReason: forall l in left: l.reason is NodeDown or l.node in quit
     views[node] := now
     if node not in now { forget(node) }
@@ -119,17 +119,17 @@ monitor Calls {
   }
 }
 
-/// Whether the node is quorate, and with whom.
+/// Whether a node is quorate, and its membership.
 type Verdict = { quorate: bool, members: set<Node> }
 
-/// Members of a ring come to one verdict, of two partitions one at most acts, and in the end exactly who has a majority.
+/// The members of a ring agree on quorum, and at most one partition is quorate. Once the network is stable, exactly the majority is.
 monitor Verdicts {
   state {
     /// The nodes that ever ran.
     all: set<Node> = {}
     rings: map<Node, Ring> = {}
     verdicts: map<Node, Verdict> = {}
-    /// By ring, what the first of its members came to.
+    /// For each ring, the result of the first member that decided.
     first: map<Ring, Verdict> = {}
   }
   on Regular(ring) at node { rings[node] := ring }
@@ -184,7 +184,7 @@ model Clusters of FlowRules {
   monitors RingIds, Calls, Verdicts, QuorumOfItsRing, PrimaryComponents, Calm
 }
 
-/// Nobody dies and nobody leaves: whoever is told that a client left is told that its node is away.
+/// No node crashes and no client leaves, so every reported leave must have the reason `NodeDown`.
 model Clusters2 of Clusters {
   world {
     crashes <= 0
@@ -193,7 +193,7 @@ model Clusters2 of Clusters {
   }
 }
 
-/// Much is said, each message in many packets, and the ring breaks again before all of it is through.
+/// Clients send many messages of many packets each, and the ring changes before all are delivered.
 model ClustersTalk of Clusters2 {
   nodes { Totempg { netmtu: 160 } }
   world {

@@ -1,5 +1,5 @@
-/// Faults of whole nodes, which drills show: of services at the edge of two rings, of packets that share messages, and the
-/// one of the ring protocol that needs five nodes. M18, M24, M25, M26 and M29 are faults that other implementations had.
+/// Faults that only simulations of complete nodes detect: in services during a ring change, in the packing of messages, and one in the
+/// ring protocol that needs five nodes. Other implementations had M18, M24, M25, M26 and M29.
 
 use totem/evs: Evs
 use totem/totempg: Totempg
@@ -7,20 +7,20 @@ use totem/sync: Sync
 use groups/cpg: Cpg
 use corosync/models/simulated: Clusters2, ClustersTalk, ClustersComing
 
-/// Every join that accuses whom we do not is answered, as corosync does it: two who learn nothing from each other answer
-/// each other for ever, and no consensus times out.
+/// As in corosync, a node answers every join message that lists further nodes as failed. Two nodes can then answer each other for ever,
+/// and the consensus timeout never expires.
 mutant AnswersEveryJoin of Evs on Clusters2 {
   change `when tells or config.answersStaleJoins else "whom it accuses is no news, as it was not of our ring"` to ``
   caught by calm
 }
 
-/// What a service says in its turn waits for the end of that very turn.
+/// A service's synchronisation messages are queued until the end of that same synchronisation.
 mutant NothingUrgent of Totempg on ClustersTalk {
   change `emit Send(body: body(end), urgent: synchronising)` to `emit Send(body: body(end), urgent: false)`
   caught by verdictsSettle
 }
 
-/// Parts of messages of the time before a ring's services were synchronised are put to those of after.
+/// Fragments from before a synchronisation share a reassembly buffer with those sent during it.
 mutant OneBuffer of Totempg on ClustersTalk {
   change `get(if synchronising then openThen else open, peer)` to `get(open, peer)`
   change `if synchronising { openThen[peer] := after } else { open[peer] := after }` to `open[peer] := after`
@@ -35,14 +35,14 @@ mutant SwitchesEarly of Totempg on ClustersTalk {
   caught by unbroken
 }
 
-/// When one message cannot be put together, everybody's are thrown away (M29, 74f6309d).
+/// When one message cannot be reassembled, the buffers of all senders are discarded (M29, 74f6309d).
 mutant ThrowsAllAway of Totempg on ClustersTalk {
   change `after := begun(0, goesOn != 0)` to `after := begun(0, goesOn != 0)
       open := {}`
   caught by unbroken
 }
 
-/// A service's turn ends before it has said all.
+/// A service's barrier is sent before its synchronisation messages.
 mutant BarrierFirst of Sync on ClustersComing {
   change `emit Turn(service: turns[0])
       emit Said` to `emit Said
@@ -50,7 +50,7 @@ mutant BarrierFirst of Sync on ClustersComing {
   caught by groupsSettle
 }
 
-/// A synchronisation that was cut short leaves what it heard to the next (M24, 2ab885ab): members who are none.
+/// An interrupted synchronisation leaves its join lists to the next one, which creates phantom members (M24, 2ab885ab).
 mutant KeepsLists of Cpg on ClustersComing {
   change `listed := {}
     synchronised := false
@@ -70,7 +70,7 @@ mutant BeginsInItsTurn of Cpg on ClustersComing {
   caught by unbroken
 }
 
-/// The lists of members are taken in before it is known who was lost (M26, 35446d6b).
+/// Join lists are applied before the lost nodes are known (M26, 35446d6b).
 mutant ListsFirst of Cpg on ClustersComing {
   change `JoinList(theirs) => {` to `JoinList(theirs) => {
         processes := processes + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }`

@@ -1,17 +1,17 @@
-/// Process groups over an order of messages that splits and merges, in which nodes die and come back: synchronisation and
-/// groups as they are, the ring below as a machine that promises what extended virtual synchrony does.
+/// Process groups under partitions and merges. `Sync` and `Cpg` are the real machines, and a sequencer that provides extended virtual
+/// synchrony replaces the ring.
 
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
 use totem/sync: Sync
 use groups/cpg: Cpg, Client, Address, CpgJoin, CpgLeave, CpgMcast, CpgFinalize, CpgDeliver, CpgConfchg
 
-/// A ring's protocol in one node, and the ends of it in the others: one order for what the members of a ring say.
+/// The messages between the nodes and the sequencer, which orders the multicasts of each ring.
 message Carry(ring: Ring, payload: Payload)
 message TooLate(payload: Payload)
 message Sequenced(payload: Payload, from: Node)
 message RingFormed(ring: Ring, along: set<Node>, members: set<Node>)
 
-/// Choices of the world: this node is apart from the others now; all are together again, or anew; a client speaks.
+/// Inputs from the environment: a node is partitioned away, the network heals, the ring forms again, or a client sends a message.
 signal Break(alone: Node)
 signal Mend
 signal Reform
@@ -30,7 +30,7 @@ machine GroupSequencer {
 
   on start { form(config.all) }
   on Break(alone) {
-    when apart == {} else "one thing after the other"
+    when apart == {} else "another network change is in progress"
     apart := { alone }
     form(config.all - apart)
     form(apart)
@@ -41,7 +41,7 @@ machine GroupSequencer {
     form(config.all)
   }
   on Reform {
-    when apart == {} else "one thing after the other"
+    when apart == {} else "another network change is in progress"
     form(config.all)
   }
 
@@ -65,8 +65,8 @@ machine GroupSequencer {
   }
 }
 
-/// A node's end. Connections keep their order, so what was ordered in the old ring is heard before the new one; what was said
-/// too late for it is said in the new one, behind its synchronisation.
+/// A node's connection to the sequencer. It is FIFO, so the old ring's messages arrive before the new ring. A message that was too late
+/// for the old ring is resent after the new ring's synchronisation.
 machine GroupPort {
   config {
     sequencer: Node
@@ -83,7 +83,7 @@ machine GroupPort {
       ProcLeave(_, _, _) => late := append(late, payload)
       GroupMcast(_, _, _, _) => late := append(late, payload)
       FilterMcast(_, _) => late := append(late, payload)
-      _ => ignore "of a synchronisation that is over"
+      _ => ignore "the message belongs to a finished synchronisation"
     }
   }
   on RingFormed(ring, along, members) {
@@ -97,7 +97,7 @@ machine GroupPort {
   }
 }
 
-/// A client that never says the same twice.
+/// A client whose messages are all different.
 machine GroupTalker {
   state {
     said: 0..2 = 0
@@ -114,22 +114,22 @@ stack GroupSequencers = GroupSequencer
 /// A client of a node.
 type Seat = { node: Node, client: int }
 type Said = { from: Node, body: text }
-/// Who sees whom.
+/// A client, and a node that it observes.
 type Sight = { seat: Seat, node: Node }
 
-/// What members of a group are promised.
+/// The invariants for the members of a group.
 monitor Groups {
   state {
-    /// Who is in the group now, as each client was told last.
+    /// The membership that was last reported to each client.
     views: map<Seat, set<Address>> = {}
-    /// What each client was told since it came in.
+    /// The messages that each client has received since it joined.
     heard: map<Seat, list<Said>> = {}
-    /// What a node's client had heard of itself when it came into the view of another.
+    /// The messages that a node's client had received when it entered the observer's view.
     old: map<Sight, list<Said>> = {}
   }
 
   on CpgConfchg(clients, members, left, joined) at node {
-    // What has changed is what is different.
+    // The lists of left and joined processes agree with the new membership.
     assert disjoint: no l in left: Address(node: l.node, pid: l.pid) in members
     assert included: forall j in joined: Address(node: j.node, pid: j.pid) in members
     for c in clients {
@@ -137,7 +137,7 @@ monitor Groups {
       let came = { Address(node: j.node, pid: j.pid) for j in joined }
       let went = { Address(node: l.node, pid: l.pid) for l in left }
       let own = Address(node: node, pid: 7)
-      // Who comes in again begins anew.
+      // A client that rejoins starts with an empty history.
       match if own in came then None else get(views, seat) {
         None => heard[seat] := []
         Some(before) => {
@@ -161,11 +161,11 @@ monitor Groups {
       let said = Said(from: from, body: parts[0])
       let mine = get(heard, seat) ?? []
       assert once: said not in toSet(mine)
-      // What both heard, both heard in one order.
+      // Two clients receive their common messages in the same order.
       assert ordered:
         forall other, theirs in heard:
           said in toSet(theirs) implies no x in toSet(mine): x in toSet(theirs) and x not in toSet(before(theirs, said))
-      // Who is a member all the time is heard without a gap.
+      // The messages of a continuous member arrive without gaps.
       let theirs = get(heard, Seat(node: from, client: 1)) ?? []
       let since = toSet(theirs) - toSet(get(old, Sight(seat: seat, node: from)) ?? [])
       assert unbroken: forall x in since: x.from == from and x in toSet(before(theirs, said)) implies x in toSet(mine)
@@ -174,7 +174,7 @@ monitor Groups {
   }
 }
 
-/// How much each node has heard on its ring: at one place of the order all know the same.
+/// Counts each node's deliveries on its ring, so that nodes can be compared at the same point of the order.
 monitor Places {
   state {
     at: map<Node, int> = {}
@@ -183,7 +183,7 @@ monitor Places {
   on Regular at node { at[node] := 0 }
 }
 
-/// Two nodes, a client on each, one message; one node goes its own way.
+/// Two nodes have one client each, and one message is sent. One node is partitioned away.
 model Groups2 {
   nodes members: 2 of Grouped {
     GroupPort { sequencer: 3 },
@@ -208,7 +208,7 @@ model Groups2 {
   expect holds, distinct 126_333
 }
 
-/// And comes back.
+/// The partition heals.
 model Groups2Merges of Groups2 {
   world {
     operator Speak at members <= 0
@@ -218,7 +218,7 @@ model Groups2Merges of Groups2 {
   expect holds, distinct 296_581
 }
 
-/// Clients leave, and others go without a word, at any time.
+/// Clients leave or disconnect at any time.
 model Groups2Leaves of Groups2 {
   world {
     operator CpgLeave(client in { 1 }) at { 1 } <= 1
@@ -227,14 +227,14 @@ model Groups2Leaves of Groups2 {
   expect holds, distinct 800_158
 }
 
-/// A synchronisation is cut short by the next ring, after one node was away and spoke there.
+/// The next ring interrupts a synchronisation, after one node has sent a message in its own partition.
 model Groups2Away of Groups2 {
   world {
     operator Speak at { 2 } <= 2
     operator Mend at sequencer <= 1
     operator Reform at sequencer <= 1
   }
-  /// It goes away when both are members, speaks there, and again on the last ring.
+  /// The node is partitioned away once both clients are members. It sends one message there, and one on the last ring.
   within met: forall s in sequencer: s.highest == 1 or forall n in members: n.clients == joined()
   within silent:
     forall s in sequencer:

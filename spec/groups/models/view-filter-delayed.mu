@@ -1,9 +1,9 @@
-/// The virtual-synchrony filter where nothing is at once: each node is as late as it likes, rings end in the middle of an exchange,
-/// what was sent in one ring is delivered in the next, and quorum tells of a ring before it or long after.
+/// The virtual-synchrony filter with arbitrary delays. Rings end in the middle of an exchange, a message sent in one ring may be
+/// delivered in the next, and a quorum result may arrive before its ring or long after it.
 ///
-/// One node stands for the ring's protocol: it puts into one order what the members of a ring say. The members that go on to a new ring
-/// together have heard the same in the old one, as extended virtual synchrony promises. Another node tells of quorum, over
-/// connections of its own.
+/// A sequencer replaces the ring protocol, and orders the multicasts of each ring. Members that move to a new ring together have
+/// received the same messages in the old one, as in extended virtual synchrony. Another node may report quorum over separate
+/// connections.
 
 use totem/types: Ring, GroupMessage
 use groups/view-filter: ViewFilter, Cast, Heard, CameAlong, RingInstalled, Quorum, LeaveGroup
@@ -12,12 +12,12 @@ use groups/models/view-filter: Synchrony, StampOrder, SameVerdict, Outstanding, 
 
 message Carry(message: GroupMessage)
 message Sequenced(message: GroupMessage, from: Node)
-/// With the verdict of quorum, unless somebody else tells of it.
+/// Announces a ring. It includes the quorum result unless a separate node reports that.
 message RingFormed(ring: Ring, along: set<Node>, members: set<Node>, quorate: bool?)
 message QuorumFound(ring: Ring, members: set<Node>, quorate: bool)
 message QuorumTold(ring: Ring, quorate: bool)
 
-/// Choices of the world: one node loses the others; all are together again.
+/// Inputs from the environment: one node is partitioned away, or the network heals.
 signal Break(alone: Node)
 signal Mend
 
@@ -25,27 +25,27 @@ machine Sequencer {
   config {
     votes: map<Node, int>
     enough: int
-    /// Who tells of quorum, later or earlier than the ring; without one it is told with the ring.
+    /// The node that reports quorum, before or after the ring. Without it, the result arrives with the ring.
     teller: Node? = None
   }
   state {
     rings: map<Node, Ring> = {}
     members: map<Node, set<Node>> = {}
     highest: int = 0
-    /// Who is apart from the others, known to the ring or not yet.
+    /// The nodes that are partitioned away, whether or not the ring has detected it.
     apart: set<Node> = {}
   }
-  /// Until a ring notices.
+  /// The time until the ring detects a change of the network.
   timer notice = 1s
 
   on start { form(keys(config.votes)) }
   on Break(alone) {
-    when not armed(notice) else "one thing after the other"
+    when not armed(notice) else "another network change is in progress"
     apart := { alone }
     arm notice
   }
   on Mend {
-    when not armed(notice) else "one thing after the other"
+    when not armed(notice) else "another network change is in progress"
     apart := {}
     arm notice
   }
@@ -61,8 +61,8 @@ machine Sequencer {
     let quorate = sum([v for n, v in config.votes where n in view]) >= config.enough
     for n in view {
       let along = { m for m in view where get(rings, n) is Some(_) and get(rings, m) == get(rings, n) }
-      let told = if config.teller == None then Some(quorate) else None
-      send RingFormed(ring, along: along, members: view, quorate: told) to n
+      let result = if config.teller == None then Some(quorate) else None
+      send RingFormed(ring, along: along, members: view, quorate: result) to n
     }
     if config.teller is Some(other) {
       send QuorumFound(ring, members: view, quorate: quorate) to other
@@ -71,7 +71,7 @@ machine Sequencer {
     rings := rings + { n: ring for n in view }
   }
 
-  /// A broken ring that has not noticed yet still orders what its members say, on each side for itself.
+  /// Until a partition is detected, the ring still orders messages, separately on each side.
   on Carry(message) from peer {
     send Sequenced(
       message,
@@ -91,10 +91,10 @@ machine Port {
   }
   on Cast(message) { send Carry(message) to config.sequencer }
   on Sequenced(message, from) { emit Heard(message, from: from) }
-  on RingFormed(ring, along, members, quorate: told) {
+  on RingFormed(ring, along, members, quorate: result) {
     emit CameAlong(ring, members: along)
     emit RingInstalled(ring, members: members)
-    when told is Some(quorate) else "quorum is told of elsewhere"
+    when result is Some(quorate) else "another node reports quorum"
     emit Quorum(ring, quorate: quorate)
   }
   on QuorumTold(ring, quorate) { emit Quorum(ring, quorate: quorate) }
@@ -118,7 +118,7 @@ model Late3 {
   sometimes whole: forall n in group: n.phase == Stable and n.standing == Active and size(n.members) == 3
   expect holds, distinct 549_495
 }
-/// And the ring merges again.
+/// The partition also heals.
 model Late3Merges {
   nodes group: 3 of Apartly { Port { sequencer: 4 }, ViewFilter { enabled: true } }
   nodes sequencer: 1 of Sequencers { votes: { 1: 1, 2: 1, 3: 1 }, enough: 2 }
@@ -128,14 +128,14 @@ model Late3Merges {
     operator Mend at sequencer <= 1
   }
   monitors Synchrony
-  /// Only what breaks after somebody has a view: the rest is Late3.
+  /// Partitions occur only after a view is installed. Late3 covers the earlier ones.
   within begun: (exists n in group: n.view is Some(_)) or forall s in sequencer: s.apart == {}
   sometimes whole: forall n in group: n.phase == Stable and n.standing == Active and size(n.members) == 3
   sometimes evicts: exists n in group: n.standing == Evicted
   expect holds, distinct 277_384
 }
 
-/// A process starts anew in the middle of an exchange.
+/// A process restarts in the middle of an exchange.
 model Late3Restarts of Late3Merges {
   world {
     operator Mend at sequencer <= 0
@@ -145,7 +145,7 @@ model Late3Restarts of Late3Merges {
   expect holds, distinct 895_376
 }
 
-/// Something is said, at any time.
+/// A process sends a message at any time.
 model Late3Says of Late3Merges {
   monitors Synchrony, Outstanding
   world {
@@ -157,7 +157,7 @@ model Late3Says of Late3Merges {
   expect holds, distinct 35_303
 }
 
-/// Two nodes, of which the first has quorum alone: the second is lost, comes back, starts anew.
+/// The first of two nodes has quorum alone. The second is partitioned away, returns, and restarts its process.
 model Late2 {
   nodes group: 2 of Apartly { Port { sequencer: 3 }, ViewFilter { enabled: true } }
   nodes sequencer: 1 of Sequencers { votes: { 1: 2, 2: 1 }, enough: 2 }
@@ -181,7 +181,7 @@ model Late2 {
   expect holds, distinct 619_680
 }
 
-/// Without the way back, for what only starting anew in the middle brings about.
+/// The partition never heals, which isolates the effects of a restart during an exchange.
 model Late2Resets of Late2 {
   world {
     operator Mend at sequencer <= 0
@@ -190,7 +190,7 @@ model Late2Resets of Late2 {
   expect holds, distinct 23_563
 }
 
-/// The second leaves, at any time, and comes back with what it has.
+/// The second process leaves at any time, and rejoins with its state.
 model Late2Leaves of Late2 {
   nodes group: 2 of ApartKeeping { Port { sequencer: 3 }, ViewFilter { enabled: true } }
   nodes sequencer: 1 of Sequencers { votes: { 1: 2, 2: 1 }, enough: 2 }
@@ -206,7 +206,7 @@ model Late2Leaves of Late2 {
   expect holds, distinct 1_202_427
 }
 
-/// And something is said.
+/// A process also sends a message.
 model Late2Says of Late2 {
   monitors Synchrony, StampOrder, SameVerdict, Outstanding
   world {
@@ -216,7 +216,7 @@ model Late2Says of Late2 {
   expect holds, distinct 91_186
 }
 
-/// Another node is lost before the first is back: the two sides change, and a ring is cut short by the next.
+/// A second node is partitioned away before the first returns, so the sides change and one ring interrupts another.
 model Late3Twice of Late3Merges {
   world {
     operator Break(alone in { 1, 2 }) at sequencer <= 2
@@ -226,12 +226,12 @@ model Late3Twice of Late3Merges {
   expect holds, distinct 137_328
 }
 
-/// And the node that both sides share starts anew: what it remembers is all that is left of the first side.
+/// The process on the node that both majorities share restarts. That node's stored view is the only record of the first majority.
 model Late3Remembers of Late3Twice {
   world {
     operator Reset at { 3 } <= 1
   }
-  /// It does so after the first side was formed.
+  /// The restart happens after the first majority has formed.
   within late: forall s in sequencer: s.highest >= 3 or forall n in group: n.incarnation == 1
   expect holds, distinct 3_532_734
 }

@@ -1,10 +1,7 @@
-/// The virtual-synchrony filter over an abstract membership that splits, merges and loses nodes. Exchanges are over before anything
-/// else happens; groups/models/view-filter-delayed has them overlap.
+/// The virtual-synchrony filter over an abstract membership that splits, merges and loses nodes. Each exchange completes in one step.
+/// groups/models/view-filter-delayed interleaves exchanges with faults.
 ///
-/// What is promised, and where it is stated: VS1 oneOrigin; VS2 oneView, rises; VS3 sameMessages, inItsView; VS4 joinedClean,
-/// evictedForGood, itself, staysOut; VS5 overlaps, primary, advances, fromTheLast; VS6 saysWhenOpen, receivesWhenOpen,
-/// nothingLost, inTurn; VS7 oneView, inOrder; VS8 inOrder where quorum has connections of its own (Late3); VS9 symmetric; and
-/// someoneStays. In the end: together.
+/// The models check the monitors of groups/properties, the invariant `someoneStays` and the liveness property `together`.
 
 use totem/types: Ring, GroupMessage, Stamp, ViewId, View
 use groups/view-filter: ViewFilter, Position, Cast, Heard, CameAlong, RingInstalled, Quorum, ToGroup, LeaveGroup,
@@ -12,7 +9,7 @@ use groups/view-filter: ViewFilter, Position, Cast, Heard, CameAlong, RingInstal
 
 // ---------------------------------------------------------------- rings over views
 
-/// What rides on the abstract membership: who comes from where, and the filters' own messages.
+/// The payloads of the abstract membership: each node's previous ring, and the filters' own messages.
 type Greeting = { ring: Ring?, highest: int }
 type Wire = Hello(ring: Ring?, highest: int) | Group(message: GroupMessage)
 
@@ -20,13 +17,13 @@ signal Installed(ring: Ring, members: set<Node>)
 signal Multicast(payload: Wire)
 signal Deliver(payload: Wire, from: Node)
 
-/// A membership protocol in one exchange: of each installed view it makes a ring with an id of its own, a transitional
-/// configuration, and a verdict of quorum by a number of nodes.
+/// A membership protocol of one exchange. For each installed view it produces a ring id, a transitional configuration, and a quorum
+/// result based on the number of nodes.
 machine Rings {
   config {
-    /// How many nodes have quorum.
+    /// The number of nodes needed for quorum.
     enough: int
-    /// And that nobody has it before so many nodes were together (wait_for_all).
+    /// No node is quorate until it has been in a ring of this many nodes (wait_for_all).
     all: int = 0
   }
   durable {
@@ -71,7 +68,7 @@ machine Rings {
   on Cast(message) { emit Multicast(payload: Group(message)) }
 }
 
-/// Choices of the world: the process sends something; it starts anew.
+/// Inputs from the environment: the process sends a message, or restarts.
 signal Say(body: text)
 signal Reset
 
@@ -81,7 +78,7 @@ machine Speaker {
   on Reset { emit Restarted }
 }
 
-/// A process that keeps its state wherever it goes, and comes back with it.
+/// Makes a process that left rejoin with its state.
 signal Back
 
 machine Keeper {
@@ -91,12 +88,12 @@ machine Keeper {
   }
   on Gone { out := true }
   on Published(event) {
-    when event is Installs(view) else "it keeps what it has"
+    when event is Installs(view) else "no view was installed"
     kept := Some(view.id)
   }
   on Back {
     when out else "it is there"
-    when kept is Some(view) else "it has nothing to come with"
+    when kept is Some(view) else "the process has no state"
     out := false
     emit Returns(known: view)
   }
@@ -107,7 +104,7 @@ machine Keeper {
   }
 }
 
-/// One that outlives its node: when that is up again, it comes with what it has.
+/// A process that survives a crash of its node, and rejoins with its state when the node restarts.
 machine Survivor {
   durable {
     kept: ViewId? = None
@@ -119,7 +116,7 @@ machine Survivor {
     }
   }
   on Published(event) {
-    when event is Installs(view) else "it keeps what it has"
+    when event is Installs(view) else "no view was installed"
     kept := Some(view.id)
   }
   on Reset {
@@ -132,11 +129,9 @@ stack Filtered = Rings, ViewFilter, Speaker
 stack Keeping = Rings, ViewFilter, Keeper
 stack Surviving = Rings, ViewFilter, Survivor
 
-// ---------------------------------------------------------------- what is promised
-
 type Member = { node: Node, incarnation: int }
 type Message = { from: Node, body: text }
-/// Where a node comes from that goes on to a view.
+/// The view and the company with which a node continues into a new view.
 type Origin = { view: ViewId, along: set<Node> }
 type Step = { old: ViewId, new: ViewId }
 
@@ -145,7 +140,7 @@ fn isLater(a: ViewId, b: ViewId): bool =
     or a.lineage.ring == b.lineage.ring
       and (a.lineage.round > b.lineage.round or a.lineage.round == b.lineage.round and a.generation > b.generation)
 
-/// VS1 to VS4, and VS6 as far as it is about receiving.
+/// Checks VS1 to VS4, and the parts of VS5 and VS6 that concern quorum, overlap and open views.
 monitor Synchrony {
   state {
     views: map<ViewId, View> = {}
@@ -200,7 +195,7 @@ monitor Synchrony {
           None => false
           Some(winner) => not isLater(winner, view.id)
         }
-    // VS5: a lineage goes on in somebody.
+    // VS5: every later view of a lineage has a member that continues.
     assert overlaps: view.id.generation == 1 or not keys(view.members) subset view.joined
     if node not in view.joined { goOn(node, view) }
     let me = Member(node: node, incarnation: view.members[node])
@@ -213,7 +208,7 @@ monitor Synchrony {
 
   routine goOn(node: Node, view: View) {
     assert comesFromOne: node in keys(last)
-    when node in keys(last) else "it has not been anywhere"
+    when node in keys(last) else "the node has no previous view"
     let old = last[node].id
     // VS2
     assert rises: isLater(view.id, old)
@@ -233,7 +228,7 @@ monitor Synchrony {
         // VS6
         assert saysWhenOpen: node in open
       }
-      _ => ignore "of the exchange"
+      _ => ignore "the message belongs to the exchange"
     }
   }
 
@@ -253,7 +248,7 @@ monitor Synchrony {
     forget(node)
   }
   on Restarted at node { forget(node) }
-  /// What it comes with is that view, and nobody else's way from there.
+  /// A process that rejoins has the state of that view, and only itself as company.
   on Returns(known: view) at node {
     last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})
     along[node] := { node }
@@ -268,12 +263,12 @@ monitor Synchrony {
   }
 }
 
-/// VS5: one lineage goes on at a time, and never from a view that is not the last. Only where no node lags behind another.
+/// VS5: one lineage continues at a time, always from its latest view. This holds only in models where no node lags behind.
 monitor Lineages {
   state {
     top: ViewId? = None
     last: map<Node, ViewId> = {}
-    /// The exchange of the last installation, and those that evicted somebody and installed nothing.
+    /// The exchange of the last installation. `fruitless` holds the exchanges that evicted a process and installed no view.
     installedIn: Stamp? = None
     fruitless: set<Stamp> = {}
   }
@@ -297,7 +292,7 @@ monitor Lineages {
   }
 }
 
-/// VS7, VS8: all that a process hears of membership is in one order, from whatever source it comes.
+/// VS7, VS8: a process receives all membership events in one order, from every source.
 monitor StampOrder {
   state {
     last: map<Node, Position> = {}
@@ -315,7 +310,7 @@ monitor StampOrder {
 
 fn follows(a: Stamp, b: Stamp): bool = a.ring.seq > b.ring.seq or a.ring == b.ring and a.round > b.round
 
-/// VS9: who takes another for foreign is taken for foreign.
+/// VS9: if one node considers another foreign, the reverse holds too.
 monitor SameVerdict {
   state {
     stamp: Stamp? = None
@@ -329,7 +324,7 @@ monitor SameVerdict {
   }
 }
 
-/// VS6: what was sent is received, still kept, or reported as lost.
+/// VS6: each message that a process sends is delivered, still pending, or reported as dropped.
 monitor Outstanding {
   state {
     outstanding: map<Node, list<text>> = {}
@@ -346,7 +341,7 @@ monitor Outstanding {
 
 // ---------------------------------------------------------------- models
 
-/// Three nodes that split, merge, stop and come back; two may act.
+/// Three nodes split, merge, crash and restart. Two are enough for quorum.
 model Views3 {
   nodes 3 of Filtered { Rings { enough: 2 }, ViewFilter { enabled: true } }
   world {
@@ -368,21 +363,21 @@ model Views3Twice of Views3 {
   world { partitions <= 2  crashes <= 1 }
   expect holds, distinct 10_604
 }
-/// Two nodes stop, and at most one comes back: a stale node may meet one that has forgotten all but the last view's name.
+/// Two nodes crash, so a stale node may meet a restarted one that remembers only the id of the last view.
 model Views3Crashes of Views3 {
   monitors Synchrony, Lineages
   world { crashes <= 2  restarts <= 4 }
   expect holds, distinct 8_495
 }
 
-/// A node is away and back within one change of ring: it is reported as left and as joined.
+/// A node restarts within one membership change, and is reported as both left and joined.
 model Views3Reboots of Views3 {
   world { crashes <= 0  reboots <= 1 }
   sometimes bothAtOnce: exists n in nodes: exists v in values(Synchrony.views): n.id in v.joined and n.id in v.left
   expect holds, distinct 653
 }
 
-/// The process says something, at any time; what was said in a view stays in it.
+/// The process sends messages at any time. Each is delivered in the view in which it was multicast.
 model Views3Says of Views3 {
   world {
     crashes <= 0
@@ -396,7 +391,7 @@ model Views3Says of Views3 {
   expect holds, distinct 2_081
 }
 
-/// Processes leave the group, come back with what they have, and start anew.
+/// Processes leave the group, rejoin with their state, and restart.
 model Views3Leave of Views3 {
   nodes 3 of Keeping { Rings { enough: 2 }, ViewFilter { enabled: true } }
   monitors Synchrony, Lineages, StampOrder
@@ -411,7 +406,7 @@ model Views3Leave of Views3 {
   expect holds, distinct 1_534
 }
 
-/// Nodes die under processes that live on, and come with their state when their node is up again.
+/// Nodes crash while their processes survive. The processes rejoin with their state after the restart.
 model Views3Survivors of Views3 {
   nodes 3 of Surviving { Rings { enough: 2 }, ViewFilter { enabled: true, present: false } }
   monitors Synchrony, Lineages
@@ -428,7 +423,7 @@ model Views3Survivors of Views3 {
         and not comesNew(n)
   expect holds, distinct 5_453
 }
-/// Both of two nodes die: who comes back with the same view has missed something all the same.
+/// Both nodes crash. Processes that rejoin with the same view may still have missed different messages.
 model Views2Survivors of Views3Survivors {
   nodes 2
   world {
@@ -444,7 +439,7 @@ fn comesNew(n: ViewFilter): bool = match n.view {
   Some(v) => n.id in v.joined
 }
 
-/// Of three nodes that have quorum by twos only two take part: one of them beside the third is not enough.
+/// Two of three nodes are participants. One participant and the third node have quorum, but must not install a view.
 stack Bystanders = Rings
 model Views2Of3 {
   nodes takers: 2 of Filtered { Rings { enough: 2 }, ViewFilter { enabled: true, participants: Some(takers) } }
@@ -461,7 +456,7 @@ model Views2Of3 {
   expect holds, distinct 4_341
 }
 
-/// Four nodes fall in two halves: neither has quorum, and when they meet again nobody can tell who is right.
+/// Four nodes split into halves. Neither has quorum, so no part can be chosen after the merge.
 model Views4 of Views3 {
   nodes 4 { Rings { enough: 3 } }
   world { partitions <= 1  crashes <= 0 }
@@ -472,7 +467,7 @@ model Views4Twice of Views4 {
   world { partitions <= 2 }
   expect holds, distinct 3_241
 }
-/// An administrator names the part that goes on.
+/// An administrator names the part that continues.
 model Views4Named of Views4 {
   world {
     operator Name(winner in { 1, 3 }) at any node <= 1
@@ -484,7 +479,7 @@ model Views4Named of Views4 {
   expect holds, distinct 1_285
 }
 
-/// Two nodes that each have quorum alone: the side whose fencing succeeds goes on.
+/// Each of two nodes has quorum alone. The one whose fencing succeeds continues.
 model Pair of Views3 {
   nodes 2 { Rings { enough: 1, all: 2 }, ViewFilter { uniqueQuorum: false } }
   world {
@@ -495,7 +490,7 @@ model Pair of Views3 {
   sometimes whole: forall n in nodes: n.phase == Stable and n.standing == Active and n.members == { 1, 2 }
   expect holds, distinct 212
 }
-/// Both are told that their fencing succeeded: what fencing must never say.
+/// Fencing reports success to both nodes, which violates the assumption about it.
 model PairBothNamed of Pair {
   world {
     operator Name(winner in { 1, 2 }) at any node <= 2
@@ -503,15 +498,15 @@ model PairBothNamed of Pair {
   expect violated oneView in 5 steps
 }
 
-// ---------------------------------------------------------------- in the end
+// ---------------------------------------------------------------- liveness
 
-/// Starts anew whoever is evicted: the power switch.
+/// Restarts an evicted process, as a power switch would.
 machine PowerSwitch {
   timer power = 1s
   on Published(event) {
     match event {
       Evicts(_, _) => arm power
-      _ => ignore "the process goes on"
+      _ => ignore "the process is not evicted"
     }
   }
   on power { emit Restarted }
@@ -519,7 +514,7 @@ machine PowerSwitch {
 
 stack Recovering = Rings, ViewFilter, PowerSwitch
 
-/// In the end all are in one view again, evicted and restarted or not; or they wait for an administrator and say why.
+/// Eventually all processes are in one view again, or the group is blocked with a reason that needs an administrator.
 model Views3Live {
   nodes 3 of Recovering { Rings { enough: 2 }, ViewFilter { enabled: true } }
   world {

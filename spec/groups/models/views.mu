@@ -1,5 +1,5 @@
-/// A group with views on whole nodes, but for the ring below: the filter over the synchronisation of services, with votequorum's
-/// verdict, and a client whose process comes and goes. The ring is that of groups/models/cpg.
+/// A group with views on nodes that run `Sync`, votequorum and the filter, with a client that joins and leaves. The sequencer of
+/// groups/models/cpg replaces the ring.
 
 use totem/types: ViewId
 use totem/sync: Sync
@@ -9,14 +9,14 @@ use groups/view-filter: ViewFilter
 use groups/models/cpg: GroupPort, GroupSequencers, Break, Mend
 use groups/models/view-filter: Synchrony, StampOrder, SameVerdict
 
-/// Choices of the world: the client asks for this.
+/// Inputs from the environment, one for each request of the client.
 signal Come
 signal Depart
 signal HangUp
 signal Speak
 signal Resume
 
-/// A client that comes clean, and after it left with what it has.
+/// A client that joins without state, and may rejoin with its state after a leave.
 machine Attendant {
   state {
     known: ViewId? = None
@@ -34,7 +34,7 @@ machine Attendant {
 
 stack Attended = GroupPort, Sync, Votequorum, Views, ViewFilter, Attendant
 
-/// Two nodes, of which the first has quorum alone; a process on each. The second goes its own way.
+/// Two nodes have one process each, and the first has quorum alone. The second is partitioned away.
 model Viewed2 {
   nodes members: 2 of Attended {
     GroupPort { sequencer: 3 },
@@ -55,13 +55,13 @@ model Viewed2 {
       n.ViewFilter.phase == Stable and n.ViewFilter.standing == Active and size(n.ViewFilter.members) == 2
   expect holds, distinct 529_293
 }
-/// And comes back with its state: it is evicted, and begins anew.
+/// The second node returns with its state. Its process is evicted, and restarts.
 model Viewed2Merges of Viewed2 {
   world {
     operator Come at members <= 3
     operator Mend at sequencer <= 1
   }
-  /// It goes away when both are in a view, and its process begins anew when it has been told to go.
+  /// The partition occurs once both processes are in a view, and the process restarts only after its eviction.
   within met: forall s in sequencer: s.highest == 1 or forall n in members: n.Attendant.known is Some(_)
   within once: forall n in members: n.ours is Some(_) or not n.evicted
   sometimes evicts: exists n in members: n.evicted
@@ -69,7 +69,7 @@ model Viewed2Merges of Viewed2 {
   expect holds, distinct 251_458
 }
 
-/// A client leaves, and comes with what it has, at any time.
+/// A client leaves, and rejoins with its state, at any time.
 model Viewed2Leaves of Viewed2 {
   world {
     operator Depart at { 2 } <= 1
@@ -80,7 +80,7 @@ model Viewed2Leaves of Viewed2 {
   expect holds, distinct 2_489_365
 }
 
-/// Something is said, at any time.
+/// A client sends a message at any time.
 model Viewed2Says of Viewed2 {
   world {
     operator Speak at { 1 } <= 1
@@ -91,7 +91,7 @@ model Viewed2Says of Viewed2 {
   expect holds, distinct 1_540_070
 }
 
-/// Another goes without a word.
+/// A client disconnects without leaving.
 model Viewed2HangsUp of Viewed2 {
   world {
     operator HangUp at { 1 } <= 1

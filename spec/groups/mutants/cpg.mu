@@ -3,14 +3,14 @@
 use groups/cpg: Cpg
 use groups/models/cpg: Groups2, Groups2Away
 
-/// Only the ring just before tells who came along: who was away while a synchronisation was cut short is taken for a member
-/// all along, although what it said there was not heard.
+/// Only the last transitional configuration counts. A node that was absent during an interrupted synchronisation is treated as a
+/// continuous member, although its messages were missed.
 mutant ForgetsWhoWasAway of Cpg on Groups2Away {
   change `along := along & came` to `along := came`
   caught by unbroken
 }
 
-/// Groups speak while they are synchronised: who comes in behind its node's list is in nobody's list.
+/// Messages are multicast during a synchronisation. A process that joins after its node's `JoinList` is in no list.
 mutant SpeaksWhileSynchronising of Cpg on Groups2 {
   change `if synchronised { emit` to `if true { emit`
   caught by sameProcesses

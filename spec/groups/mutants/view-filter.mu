@@ -13,7 +13,7 @@ mutant IdIsEnough of ViewFilter on Views4 {
   caught by oneOrigin
 }
 
-/// Only the last ring is asked about: strangers who waited together for a verdict become friends.
+/// Only the last ring is considered, so different parts that were blocked together become one part.
 mutant LastRingIsEnough of ViewFilter on Views4Twice {
   change `company := company & (along + { self })` to `company := along`
   caught by oneOrigin
@@ -21,7 +21,7 @@ mutant LastRingIsEnough of ViewFilter on Views4Twice {
 
 /// The verdict does not wait for all reports.
 mutant DecidesEarly of ViewFilter on Views3 {
-  change `when members subset keys(reports) else "not everybody has reported"` to ``
+  change `when members subset keys(reports) else "some members have not reported"` to ``
   caught by advances
 }
 
@@ -34,11 +34,11 @@ mutant KeepsReports of ViewFilter on Late2 {
 
 /// A report of an exchange that is over counts in the next one.
 mutant TakesOldReports of ViewFilter on Late2Says {
-  change `when r.at == at else "of an exchange that is over"` to ``
+  change `when r.at == at else "the message belongs to another exchange"` to ``
   caught by primary
 }
 
-/// A view is installed as soon as anybody has written it down.
+/// A view is installed as soon as any node has stored it.
 mutant InstallsAtOnce of ViewFilter on Late2Resets {
   change `if members subset ready {` to `if ready != {} {`
   caught by oneView
@@ -50,27 +50,27 @@ mutant TakesOldMessages of ViewFilter on Late2Says {
   caught by receivesWhenOpen
 }
 
-/// What is said of a ring does not wait for quorum to tell of it.
+/// A node reports without waiting for the ring's quorum result.
 mutant DoesNotWaitForQuorum of ViewFilter on Views3 {
-  change `when verdict is Some(quorate) else "quorum has not told of this ring yet"` to `let quorate = verdict ?? true`
+  change `when verdict is Some(quorate) else "the ring's quorum is not known yet"` to `let quorate = verdict ?? true`
   caught by primary
 }
 
-/// A process that started anew is taken for the one that it was.
+/// A restarted process is mistaken for its previous incarnation.
 mutant IgnoresIncarnation of ViewFilter on Late2Resets {
   change `if get(coming.members, self) == Some(incarnation) {` to `if self in keys(coming.members) {`
   caught by itself
 }
 
-/// Who leaves is clean again, although nobody cleared its state.
+/// A process that left rejoins as clean, although it still has its state.
 mutant LeavingCleans of ViewFilter on Views3Leave {
-  change `when standing == Left else "only who left comes back"
-    standing := Active` to `when standing == Left else "only who left comes back"
+  change `when standing == Left else "only a process that left can rejoin"
+    standing := Active` to `when standing == Left else "only a process that left can rejoin"
     standing := Clean`
   caught by joinedClean
 }
 
-/// Two that come back with the same view are friends, whatever each of them missed.
+/// Two processes that rejoin with the same view form one part, although they may have missed different messages.
 mutant ReturnsInCompany of ViewFilter on Views2Survivors {
   change `company := { self }` to `company := {}`
   caught by oneOrigin
@@ -82,67 +82,67 @@ mutant WallClock of ViewFilter on Views3 {
   caught by rises
 }
 
-/// Each half of an even split sends the other away, and itself with it.
+/// After an even split, both halves are evicted.
 mutant BothEvict of ViewFilter on Views4 {
   change `None => Waits(if size(parts()) == 1 then Behind else SeveralDirty)` to `None => Goes(viewOf(at, {}, {}))`
   caught by someoneStays
 }
 
-/// Each of a pair goes on without hearing that the other is fenced.
+/// Each node of a pair continues without confirmation that the other is fenced.
 mutant PairGoesOn of ViewFilter on Pair {
   change `not config.uniqueQuorum and` to `false and`
   caught by oneView
 }
 
-/// The lone stale node goes on from where it was, when those who went further have started anew.
+/// A sole stale node continues from its old view after the more advanced nodes have restarted.
 mutant NoMemory of ViewFilter on Views3Crashes {
   change `Some(m) => isNews(m.view, latest(part))` to `Some(m) => false`
   caught by fromTheLast
 }
 
-/// An evicted node takes part again before it has started anew.
+/// An evicted process takes part again without a restart.
 mutant EvictionIsForgotten of ViewFilter on Views3 {
   change `standing := Evicted` to `standing := Clean`
   caught by joinedClean
 }
 
-/// A leave that was on its way when its process was evicted wipes that out: it may come back as the one that it was.
+/// A leave that was in flight during an eviction cancels the eviction, so the process can rejoin with its state.
 mutant LeavingForgives of ViewFilter on Late2Leaves {
   change `if standing != Evicted {` to `if true {`
   caught by staysOut
 }
 
-/// Half of those who take part go on beside others who remember nothing.
+/// Half of the participants continue, together with nodes that store no views.
 mutant HalfTakesPart of ViewFilter on Views2Of3 {
   change `2 * size(members) > size(all)` to `members != {}`
   caught by oneView
 }
 
-/// Whoever is in one's own last view is not foreign: the other side sees it otherwise.
+/// Members of a node's own last view are never foreign to it, although it may be foreign to them.
 mutant JudgesByOwnView of ViewFilter on Views3 {
   change `n not in alike(self)` to `match view { None => true Some(v) => n not in keys(v.members) }`
   caught by symmetric
 }
 
-/// What is said while no view is open is sent as if one were.
+/// A message is multicast although no view is open.
 mutant SaysWhileBlocked of ViewFilter on Views3Says {
   change `Some(v) where phase == Stable and not closing =>` to `Some(v) where not closing =>`
   caught by saysWhenOpen
 }
 
-/// What waits when a node is evicted is forgotten in silence.
+/// The pending messages of an evicted process are dropped without a report.
 mutant LosesInSilence of ViewFilter on Views3Says {
   change `if pending != [] { emit Dropped(bodies: pending) }` to ``
   caught by nothingLost
 }
 
-/// Positions of two rings are not told apart.
+/// Two exchanges on one ring have the same stamp.
 mutant OneRound of ViewFilter on Views3Leave {
   change `at := at with { round: at.round + 1 }` to ``
   caught by inOrder
 }
 
-/// Room for what a process says is given back never.
+/// Flow control never releases the bytes of delivered messages.
 mutant OwesForEver of Views on Viewed2Says {
   change `if from == self { owed := drop(owed, 1) }` to ``
   caught by owed

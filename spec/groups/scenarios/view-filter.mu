@@ -1,4 +1,4 @@
-/// The main stories of virtual synchrony: who goes on, who must go, and who waits.
+/// The main scenarios of virtual synchrony: which processes continue, which are evicted, and when the group blocks.
 
 use groups/models/view-filter: Views3, Views3Leave, Views3Says, Views4Named, Pair
 
@@ -12,13 +12,13 @@ scenario "a clean leave, and a clean return" on Views3Leave {
   expect Synchrony.last[1] == Synchrony.last[3]
 }
 
-scenario "who leaves and comes back with its state is sent away" on Views3Leave {
+scenario "a process that leaves and rejoins with its state is evicted" on Views3Leave {
   run LeaveGroup at 3
   run Back at 3
   expect 3.standing == Evicted and 1.standing == Active and 2.standing == Active
 }
 
-scenario "the quorate side goes on, and the lesser side waits" on Views3 {
+scenario "the quorate side continues, and the minority blocks" on Views3 {
   restart 1
   restart 2
   restart 3
@@ -40,7 +40,7 @@ scenario "after the merge the dirty node of the lesser side is evicted, and retu
   expect 1.standing == Active and Synchrony.last[2].joined == { 1 } and Synchrony.last[1] == Synchrony.last[2]
 }
 
-scenario "even halves wait until somebody names the one that goes on" on Views4Named {
+scenario "even halves block until an administrator names the one that continues" on Views4Named {
   restart 1
   restart 2
   restart 3

@@ -1,51 +1,50 @@
-/// What a corosync.conf with a quorum device is checked for, over the same abstract membership as in votequorum/models/conf.
+/// The properties that a corosync.conf with a quorum device is checked against, over the abstract membership of votequorum/models/conf.
 ///
-/// The arbiter (of corosync: corosync-qnetd) is a party to the network like a node, and no member of any ring: it votes for the
-/// nodes that it is together with. So whatever the network falls into, it votes for one partition at most, or for
-/// none: this is what its algorithms promise (ffsplit and lms of corosync-qdevice(8)), and it is assumed here and not checked. For
-/// which partition is not said: any choice is looked at, and so is the loss of the arbiter, and of one node's connection to it.
-/// In one step of the model everybody has heard the arbiter's answer: while it is on its way members of a view may disagree, in
-/// corosync as well, and that is no finding.
+/// The arbiter (corosync-qnetd) is in the network like a node, but is a member of no ring. It votes for the nodes in its own partition,
+/// and so for at most one partition. The algorithms ffsplit and lms of corosync-qdevice(8) guarantee this, and it is assumed here, not
+/// checked. The models explore every choice of partition, the loss of the arbiter, and the loss of one node's connection to it. All
+/// nodes receive the arbiter's answer in one step. In corosync, members may disagree while the answer is in transit, and that is not a
+/// finding.
 
 use totem/types: Ring, Payload, Multicast, Deliver, Regular
 use votequorum/votequorum: Votequorum, Device, NodeListChanged, RegisterDevice, PollDevice
 use votequorum/models/conf: Formed
 
-/// Who can talk to whom: nodes, and the arbiter.
+/// A partition of the network, which may include the arbiter.
 signal Met(ring: Ring, members: set<Node>)
 signal Say(payload: Payload)
 signal Hear(payload: Payload, from: Node)
-/// To the client itself: votequorum has the device's answer for the ring that comes next.
+/// The client signals to itself that votequorum has the device's vote for the next ring.
 signal Polled
 /// All nodes are in one ring.
 signal AllMet
-/// A choice of the world: this node no longer reaches the arbiter.
+/// An input from the environment: this node loses its connection to the arbiter.
 signal LoseArbiter
 
-/// The device on a node, between the network and votequorum: the ring is those who are met but for the arbiter, and
-/// votequorum is polled before it counts votes on a new ring, which corosync waits for. It has registered when the first ring comes.
+/// The quorum device's client on a node, between the network and votequorum. The ring is the partition without the arbiter. The client
+/// registers before the first ring, and polls before votequorum counts the votes of a new ring, as corosync waits for that poll.
 machine DeviceClient {
   config {
     arbiter: Node
-    /// An arbiter that promises nothing (the algorithm test): it is there, and votes for everybody who reaches it.
+    /// Models the algorithm "test", which guarantees nothing: the arbiter votes for every connected node.
     everywhere: bool = false
-    /// How many nodes there are, where it matters when all have met.
+    /// The number of nodes, for models that need `AllMet`.
     all: int = 0
   }
   state {
     members: set<Node> = {}
-    /// The arbiter votes for this ring; and this node hears it say so.
+    /// Whether the arbiter votes for this ring. The vote reaches this node only while it is `connected`.
     votes: bool = false
     connected: bool = true
-    /// A new ring is met, and votequorum has not heard of it.
+    /// A new ring has formed, and votequorum has not been notified yet.
     joining: bool = false
   }
 
   fn own(): Ring = Ring(rep: self, seq: 0)
 
   on start { emit RegisterDevice(name: "device") }
-  /// Before the first ring a node is alone with what it says. The device is the same everywhere, so what is said of its name
-  /// and its votes is news to nobody; and what is said of a poll just before a new ring is said again on it.
+  /// Before the first ring, messages are delivered only locally. So are messages about the device, which is the same on all nodes. A
+  /// `NodeInfo` just before a new ring is dropped, because it is sent again on that ring.
   on Multicast(payload) {
     let ofDevice = payload is DeviceRegistration(_, _) or payload is NodeInfo(None, _, _, _)
     if ofDevice or members == {} {
@@ -57,7 +56,7 @@ machine DeviceClient {
   on Hear(payload, from) { emit Deliver(payload, from: from) }
 
   on Met(members: all) {
-    // A connection comes back with the arbiter.
+    // The connection is restored when the arbiter returns.
     if config.arbiter in all and not votes { connected := true }
     votes := config.everywhere or config.arbiter in all
     let ring = all - { config.arbiter }
@@ -82,10 +81,10 @@ machine DeviceClient {
   routine poll() { emit PollDevice(name: "device", castsVote: votes and connected, ring: own()) }
 }
 
-/// It stands with some of the nodes; what they hear of it they hear by that.
+/// The arbiter has no behaviour: its presence in a partition is its vote.
 machine Arbiter {
-  on Met { ignore "it votes for those who meet it" }
-  on Hear { ignore "what nodes say to each other" }
+  on Met { ignore "the arbiter votes by being in the partition" }
+  on Hear { ignore "the arbiter ignores messages between nodes" }
 }
 
 stack VotingWithDevice = DeviceClient, Votequorum
@@ -96,7 +95,7 @@ fn listedVotes(n: VotingWithDevice): int = sum([v for m, v in n.Votequorum.confi
 /// The device casts its votes through this node.
 fn casts(n: VotingWithDevice): bool = DeviceCastsVote in n.known[n.id].flags
 
-/// One verdict at a time, one within each view, and a way back.
+/// At most one partition is quorate, the members of a view agree, and quorum is regained.
 model DeviceConf {
   nodes members: 3 of VotingWithDevice {
     DeviceClient { arbiter: 4 },
@@ -168,7 +167,7 @@ model DeviceConf {
   sometimes acts: exists n in members: n.up and n.quorate
 }
 
-/// Whether all nodes were ever there together: what wait_for_all is to wait for.
+/// Records whether all nodes were ever in one ring, which is the condition that wait_for_all should wait for.
 monitor Together {
   state {
     once: bool = false
@@ -188,7 +187,7 @@ model DeviceWaitingConf of DeviceConf {
   always warning waited: (Formed.once and exists n in members: n.up and n.waits) implies Together.once
 }
 
-/// What can be said of options without any history: the whole cluster at once, and what one or two losses leave of it.
+/// The properties of options that need no history: they concern the whole cluster, and the cluster after one or two losses.
 model DeviceOptions {
   nodes members: 3 of VotingWithDevice {
     DeviceClient { arbiter: 4 },

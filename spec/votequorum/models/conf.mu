@@ -1,16 +1,16 @@
-/// What a corosync.conf is checked for: votequorum over an abstract membership, in which every component of the network
-/// installs its view and hears all its members before anything else happens. `muster check FILE.conf` derives its
-/// models from these, with the nodes, the options and the number of faults that it is given.
+/// The properties that a corosync.conf is checked against. Votequorum runs over an abstract membership, in which every partition
+/// installs its view and completes its exchange of messages in one step. `muster check FILE.conf` derives its models from these, with
+/// the given nodes, options and number of faults.
 ///
-/// A property is a finding where it is violated. Its comment says first what that means to an operator, then, after an
-/// empty line, what prevents it; the first option named that the file gives is where the finding lies.
+/// A violated property becomes a finding. The first paragraph of its comment explains the finding to an operator, and the second gives
+/// the remedy. The finding is located at the first option named there that the file sets.
 
 use totem/types: Regular, Multicast, Deliver
 use votequorum/votequorum: Votequorum, QuorumChanged
 
 stack Voting = Votequorum
 
-/// Whether anybody ever had quorum: what wait_for_all waits for at the first boot is meant.
+/// Records whether any node was ever quorate, which excludes the wait of wait_for_all at the first boot.
 monitor Formed {
   state {
     once: bool = false
@@ -20,7 +20,7 @@ monitor Formed {
   }
 }
 
-/// One verdict at a time, whatever falls apart.
+/// At most one partition is quorate, under any faults.
 model Uniqueness {
   nodes 3 of Voting { votes: { n: 1 for n in nodes } }
   world {
@@ -41,7 +41,7 @@ model Uniqueness {
   sometimes acts: exists n in alive: n.quorate
 }
 
-/// And one verdict within each view, and a way back.
+/// In addition, the members of a view agree, and quorum is regained.
 model Conf of Uniqueness {
   /// Members of one partition disagree on quorum or on the vote count.
   ///
@@ -62,7 +62,7 @@ model Conf of Uniqueness {
       implies forall n in alive: n.quorate
 }
 
-/// What can be said of options without any history: the whole cluster at once, and what one crash leaves of it.
+/// The properties of options that need no history: they concern the whole cluster, and the cluster after one crash.
 model Options {
   nodes 3 of Voting { votes: { n: 1 for n in nodes } }
   world {
@@ -113,7 +113,7 @@ model Options {
 fn votesOf(n: Voting): int = n.known[n.id].votes
 fn listedVotes(n: Voting): int = sum([v for m, v in n.config.votes])
 
-/// What `corosync-quorumtool -s` says of a node.
+/// The status of a node, as `corosync-quorumtool -s` shows it.
 type Status = { quorate: bool, expected: int, highest: int, total: int, quorum: int, flags: list<text> }
 
 fn status(n: Voting): Status =

@@ -1,15 +1,14 @@
-/// Configurations of votequorum over an abstract membership: those that keep their promise, and the known surprises,
-/// each with a shortest way there.
+/// Configurations of votequorum over an abstract membership: those that satisfy the invariants, and those with an expected violation.
 
 use votequorum/models/conf: Conf, Uniqueness
 
-// ---------------------------------------------------------------- what may be relied on
-/// A plain majority: never two quorate views, whatever falls apart, and it always comes back.
+// ---------------------------------------------------------------- safe configurations
+/// A plain majority never has two quorate partitions, and regains quorum when enough nodes are connected.
 model Majority3 of Conf {
   world { partitions <= 2  crashes <= 2 }
   expect holds, distinct 3_806
 }
-/// Once the faults are over, everybody is back and may act.
+/// After the faults end, all nodes are eventually up and quorate.
 model Majority3Regains of Majority3 {
   always eventually whole: forall n in nodes: n.up and n.quorate
   fair weak restarts, heal
@@ -33,21 +32,21 @@ model TieBreakerOnce of Uniqueness {
   expect holds, distinct 471
 }
 
-/// The guard of the tie-breaker: of five nodes two are half, and the other three may have quorum.
+/// Checks the tie-breaker's guard: two of five nodes are half after rounding, but the other three may have quorum.
 model TieBreakerGuard of Uniqueness {
   nodes 5 { tieBreaker: Lowest, waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 0 }
   expect holds, distinct 2_802
 }
 
-/// An even number of nodes, split in the middle: neither half acts.
+/// When an even number of nodes splits in the middle, neither half is quorate.
 model Even of Uniqueness {
   nodes 4
   world { partitions <= 1  crashes <= 0 }
   expect holds, distinct 454
 }
 
-/// With wait_for_all nobody acts before everybody was there once.
+/// With wait_for_all, no node is quorate before it has seen all nodes.
 model WaitsForAll of Uniqueness {
   nodes { waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 1 }
@@ -55,64 +54,64 @@ model WaitsForAll of Uniqueness {
   expect holds, distinct 352
 }
 
-// ---------------------------------------------------------------- surprises
-/// A node that boots into half of a split cluster has never seen a quorate one: its neighbour breaks the tie, it does not.
+// ---------------------------------------------------------------- expected violations
+/// A node that boots into half of a split cluster has never been quorate. Its neighbour applies the tie-breaker, and it does not.
 model TieBreakerBoots of Conf {
   nodes 4 { tieBreaker: Lowest }
   world { partitions <= 1  crashes <= 0 }
   expect violated agreed in 5 steps
 }
 
-/// Both halves of a pair act; the fence race decides.
+/// Both nodes of a split pair are quorate. A fence race decides which survives.
 model PairSplit of Conf {
   nodes 2 { twoNode: true }
   world { partitions <= 1  crashes <= 0 }
   expect violated oneQuorate in 3 steps
 }
 
-/// Without wait_for_all each fresh node of a pair acts at once, before it has met the other.
+/// Without wait_for_all, each node of a pair is quorate as soon as it boots.
 model PairFresh of Conf {
   nodes 2 { twoNode: true, waitForAll: Some(false) }
   world { partitions <= 1  crashes <= 0 }
   expect violated oneQuorate in 3 steps
 }
 
-/// two_node with a third node is not refused; it comes back whenever at most two are in view.
+/// two_node is accepted with three nodes, and takes effect in every partition of at most two.
 model PairOfThree of Conf {
   nodes { twoNode: true }
   world { partitions <= 1  crashes <= 0 }
   expect violated oneQuorate in 4 steps
 }
 
-/// A tie-breaker list at boot: the other half has never seen the first of the list, so nothing speaks against it.
+/// With a tie-breaker list at boot, the other half has never seen the first listed node, so it wins the tie too.
 model ListAtBoot of Conf {
   nodes 4 { tieBreaker: Listed([1, 3]) }
   world { partitions <= 1  crashes <= 0 }
   expect violated oneQuorate
 }
 
-/// After a detour the list forgets: only the membership just before is asked about.
+/// A tie-breaker list considers only the previous membership, so two successive splits defeat it.
 model ListForgets of Conf {
   nodes 4 { tieBreaker: Listed([1, 3]), waitForAll: Some(true) }
   world { partitions <= 2  crashes <= 0 }
   expect violated oneQuorate
 }
 
-/// Two splits in a row take the lowest node to a half that has no idea of it: even one view disagrees with itself.
+/// After two successive splits the nodes remember different lowest members. Even the members of one view disagree.
 model LowestMoves of Conf {
   nodes 4 { tieBreaker: Lowest }
   world { partitions <= 2  crashes <= 0 }
   expect violated oneQuorate, violated agreed
 }
 
-/// expected_votes below what is there: nothing notices before the halves meet.
+/// expected_votes is below the votes of all nodes, and no node detects that before the partitions merge.
 model TooFewExpected of Conf {
   nodes 5 { expectedVotes: Some(3) }
   world { partitions <= 1  crashes <= 0 }
   expect violated oneQuorate
 }
 
-/// wait_for_all arms again whenever quorum is lost: two of three together again wait for the third.
+/// wait_for_all applies again whenever quorum is lost, so two of three nodes that rejoin wait for the third.
 model WaitsAgain of Conf {
   nodes { waitForAll: Some(true) }
   world { partitions <= 0  crashes <= 2 }

@@ -1,11 +1,11 @@
-/// A quorum device over an abstract membership: what the arbiter's promise, one partition at a time, is enough for.
+/// A quorum device over an abstract membership. The models assume that the arbiter votes for one partition at a time.
 
 use votequorum/votequorum: Device
 use votequorum/models/conf-device: DeviceConf, DeviceWaitingConf, VotingWithDevice, LoseArbiter
 
 fn casts(n: VotingWithDevice): bool = DeviceCastsVote in n.known[n.id].flags
 
-/// One vote, as the algorithm ffsplit has it: of two halves the one with the arbiter goes on.
+/// The device has one vote, as with the ffsplit algorithm. Of two halves, the one with the arbiter keeps quorum.
 model Device4 of DeviceConf {
   nodes members: 4 {
     DeviceClient { arbiter: 5 },
@@ -27,7 +27,7 @@ model Device4 of DeviceConf {
   expect holds, distinct 2_673
 }
 
-/// One vote less than the nodes have, as lms has it: a single node goes on with the arbiter, and nobody else does then.
+/// The device has one vote less than the nodes, as with the lms algorithm. A single node keeps quorum with the arbiter.
 model DeviceLast3 of DeviceConf {
   world {
     partitions <= 1
@@ -41,7 +41,7 @@ model DeviceLast3 of DeviceConf {
   sometimes lastActs: exists n in members: n.up and n.quorate and size(n.current) == 1
   expect holds, distinct 3_009
 }
-/// Each node counts the device's votes by its own connection: of two in one view one acts, and the other does not.
+/// Each node counts the device's votes by its own connection, so two members of one view can disagree on quorum.
 model DeviceUnreached of DeviceLast3 {
   world {
     crashes <= 0
@@ -61,13 +61,13 @@ model DeviceWaits of DeviceLast3 {
   world { partitions <= 0  crashes <= 0 }
   expect violated wholeWithoutDevice
 }
-/// A device with more votes than all nodes together: without it nobody acts.
+/// The device has more votes than all nodes together, so no node is quorate without it.
 model DeviceHeavy of DeviceLast3 {
   nodes members { Votequorum { device: Some(Device(votes: Some(4), timeout: 10s, syncTimeout: 30s)) } }
   world { partitions <= 0  crashes <= 0 }
   expect violated wholeWithoutDevice
 }
-/// expected_votes that forget the nodes: half of them act without the device, half of them with it.
+/// expected_votes is too low. One half is quorate without the device, and the other half with it.
 model DeviceTooFewExpected of DeviceLast3 {
   nodes members: 4 {
     DeviceClient { arbiter: 5 },
@@ -77,8 +77,8 @@ model DeviceTooFewExpected of DeviceLast3 {
   expect violated oneQuorate
 }
 
-/// An odd number of nodes with one vote of the device: corosync expects no votes of the device before all nodes have met, so that
-/// two of three act without it, and the third with it.
+/// An odd number of nodes has a device with one vote. corosync does not expect that vote until all nodes have met, so two of three are
+/// quorate without the device, and the third with it.
 model DeviceOdd of DeviceConf {
   nodes members { Votequorum { device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)) } }
   world {
@@ -88,8 +88,7 @@ model DeviceOdd of DeviceConf {
   }
   expect violated oneQuorate
 }
-/// With wait_for_all the vote of the device then stands for a node that is not there: of four nodes three boot with the device,
-/// and act although nobody ever saw the fourth.
+/// With wait_for_all, the device's vote stands in for an absent node. Three of four nodes boot and become quorate without the fourth.
 model DeviceForAbsent of DeviceWaitingConf {
   nodes members: 4 {
     DeviceClient { arbiter: 5, all: 4 },

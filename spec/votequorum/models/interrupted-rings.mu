@@ -1,10 +1,10 @@
-/// Votequorum where words come in any order, and a ring may be given up before its members have heard each other.
+/// Votequorum when messages arrive in any order, and a membership change may be interrupted before the exchange is complete.
 
 use totem/types: Regular, Multicast, Deliver
 use totem/sync: Speak
 use votequorum/models/conf: Conf, Uniqueness
 
-/// A plain majority keeps its promise all the same.
+/// A plain majority still satisfies its invariants.
 model Majority3GivenUp of Conf {
   world {
     views Regular, Multicast, Deliver, any order
@@ -15,7 +15,7 @@ model Majority3GivenUp of Conf {
   expect holds, distinct 21_589
 }
 
-/// wait_for_all: a ring that is given up leaves one member quorate and the other waiting, in one view.
+/// With wait_for_all, an interrupted membership change leaves one member of a view quorate and another waiting.
 model WaitsApart of Conf {
   nodes { waitForAll: Some(true) }
   world {
@@ -27,7 +27,7 @@ model WaitsApart of Conf {
   expect violated agreed in 4 steps
 }
 
-/// A member may speak when it has heard others already: a plain majority does not care.
+/// A member may send its `NodeInfo` after it has received those of others. A plain majority is unaffected.
 model Majority3InTurn of Conf {
   nodes { speaking: InTurn }
   world {
@@ -38,8 +38,8 @@ model Majority3InTurn of Conf {
   expect holds, distinct 4_416
 }
 
-/// Of three nodes with last_man_standing nobody goes on alone: a window is that of a majority, and who is alone when it ends does
-/// not act.
+/// With last_man_standing and three nodes, no node keeps quorum alone. Only a majority starts the window, and a node that is alone when
+/// it expires is not quorate.
 model LastOfThree of Uniqueness {
   nodes { lastManStanding: true, speaking: InTurn }
   world {
@@ -51,8 +51,8 @@ model LastOfThree of Uniqueness {
   sometimes shrinks: exists n in alive: n.quorate and n.known[n.id].expected == 2
   expect holds, distinct 2_129
 }
-/// But between a new view and its own first word in it a node still acts by the last one: where its window ends just then, it
-/// counts those who are there, itself, and goes on.
+/// Between a new view and its own `NodeInfo`, a node still has the quorum of the previous view. If its window expires then, it counts
+/// only itself and keeps quorum.
 model LastInNewView of LastOfThree {
   world {
     views Regular, Multicast, Deliver, any order, turns Speak

@@ -1,12 +1,17 @@
-/// What votequorum promises under which options, by the numbers of its invariants:
+/// The invariants of votequorum, and the options under which they hold.
 ///
-/// VQ1 oneQuorate: at most one quorate partition. With a plain majority or wait_for_all, equal expectations everywhere, and no
-/// more votes alive than are expected. VQ2 agreed: the members of a partition come to one verdict. VQ3 neverFalls: quorum falls for a
-/// stated cause alone. VQ4 quiet: who waits for all is not quorate. VQ5 enough: who is quorate has the votes, a tie-breaker or
-/// a master (byMaster in votequorum/models/options). VQ6 covers: no fewer votes are expected than are here. VQ7 onlyNews: between
-/// the installation of a ring and its activation nobody is told anything. VQ8 onlyMembers: who is not here does not count.
-/// VQ9 castOnThisRing: in votequorum/models/options. VQ10 continuous: consecutive quorate views have a member in common.
-/// VQ11 decidedOnItsRing: no ring is shown with the quorum of the ring before.
+/// - VQ1 `oneQuorate`: at most one partition is quorate. This needs a plain majority or wait_for_all, equal expected votes on all
+///   nodes, and no more live votes than expected.
+/// - VQ2 `agreed`: the members of a partition agree on quorum.
+/// - VQ3 `neverFalls`: the votes needed for quorum fall only for a documented cause.
+/// - VQ4 `quiet`: a node that waits for all is not quorate.
+/// - VQ5 `enough`: a quorate node has the votes, a tie-breaker or a master (`byMaster` in votequorum/models/options).
+/// - VQ6 `covers`: the expected votes are at least the votes present.
+/// - VQ7 `onlyNews`: no change is announced between the installation of a ring and its activation.
+/// - VQ8 `onlyMembers`: only the votes of members count.
+/// - VQ9 `castOnThisRing`: a device's vote counts only on the ring that it polled on (in votequorum/models/options).
+/// - VQ10 `continuous`: consecutive quorate views share a member.
+/// - VQ11 `decidedOnItsRing`: no ring is reported with the quorum of its predecessor.
 
 use votequorum/votequorum: QuorumChanged, NodeListChanged
 use votequorum/properties: QuorumOfItsRing
@@ -28,7 +33,7 @@ monitor Steady {
   on crash at node { last := last - { node } }
 }
 
-/// VQ7: one verdict when a ring is active, and between rings only what is new.
+/// VQ7: a node announces its quorum state once when a ring is activated, and afterwards only when it changes.
 monitor Announced {
   state {
     syncing: set<Node> = {}
@@ -59,7 +64,7 @@ monitor Continuity {
   }
 }
 
-/// A plain majority keeps all of them.
+/// A plain majority satisfies the invariants.
 model Kept of Conf {
   world { partitions <= 1  crashes <= 1 }
   monitors Formed, Steady, Announced, Continuity, QuorumOfItsRing
@@ -68,15 +73,15 @@ model Kept of Conf {
   always onlyMembers: forall n in alive: membersOf(n) subset n.current + { n.id }
   expect holds, distinct 388
 }
-/// So does one that waits for all, but that it waits for all again after a loss of quorum.
+/// wait_for_all satisfies them too, except that it waits again after a loss of quorum.
 model KeptWaiting of Kept {
   nodes { waitForAll: Some(true) }
   always quiet: no n in alive: n.waiting and n.quorate
   always majorityRecovers: forall n in alive: n.quorate implies size(n.known) + size(n.departed) == 3
   expect holds, distinct 352
 }
-/// last_man_standing with wait_for_all lowers quorum, which is stated; after one split and one crash one partition acts, and
-/// views overlap.
+/// last_man_standing with wait_for_all lowers quorum, as documented. After one split and one crash, at most one partition is quorate,
+/// and consecutive quorate views overlap.
 model KeptShrinking of Uniqueness {
   nodes { waitForAll: Some(true), lastManStanding: true }
   world { partitions <= 1  crashes <= 1 }
@@ -87,18 +92,18 @@ model KeptShrinking of Uniqueness {
   sometimes shrinks: exists n in alive: n.quorate and expectedBy(n) == 2
   expect holds, distinct 1_060
 }
-/// Its window is each node's own: where it is over at one node and not yet at another, they disagree.
+/// Each node has its own last_man_standing_window. Members disagree while it has expired on only some of them.
 model ShrinksApart of KeptShrinking {
   always agreed: forall a, b in alive: a.current == b.current implies a.quorate == b.quorate and a.quorum == b.quorum
   expect violated agreed
 }
-/// A second split: those who stayed with the shrunk side carry its few expectations to the others.
+/// After a second split, members of the shrunk partition pass its low expected votes to the other nodes.
 model ShrinksTwice of KeptShrinking {
   nodes 4
   world { partitions <= 2  crashes <= 0 }
   expect violated oneQuorate
 }
-/// A tie-breaker acts without the votes, for one split of the whole.
+/// A tie-breaker grants quorum with half of the votes, and is safe for one split of the whole cluster.
 model KeptTies of Uniqueness {
   nodes 4 { tieBreaker: Highest, waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 0 }

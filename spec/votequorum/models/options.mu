@@ -1,4 +1,4 @@
-/// Options of votequorum that change what is expected while nodes run: what each is safe for, and what it is not.
+/// The options and requests that change the expected votes at run time, with their safe uses and their expected violations.
 
 use totem/types: Ring, Payload, Regular, Multicast, Deliver, Leave
 use totem/sync: Sync
@@ -7,7 +7,7 @@ use votequorum/votequorum: Votequorum, Device, Settings, SetExpectedVotes, SetNo
 use votequorum/properties: QuorumOfItsRing
 use votequorum/models/conf: Conf, Uniqueness, Voting, Formed
 
-/// Nodes that boot, stop and boot again in a whole network.
+/// Nodes boot, stop and restart in a network without partitions.
 model Together {
   nodes 2 of Voting { votes: { n: 1 for n in nodes } }
   world {
@@ -21,7 +21,7 @@ model Together {
 
 // ---------------------------------------------------------------- leaving
 
-/// allow_downscale: who leaves in good order is no longer expected, down to what is configured and no lower.
+/// With allow_downscale, a clean leave lowers the expected votes, but not below the configured value.
 model Downscale of Together {
   nodes 3 { expectedVotes: Some(2), allowDownscale: true }
   world {
@@ -34,20 +34,21 @@ model Downscale of Together {
       size(n.known) + size(n.departed) == 3 and n.quorate and n.known[n.id].expected == 2 and n.barrier == 3
   expect holds, distinct 958
 }
-/// The same where who says so is gone at once, as a daemon that stops is within milliseconds.
+/// The same, but a leaving node stops at once, as a real daemon does within milliseconds.
 model Departs of Downscale {
   world {
     gone after Leave
   }
   expect holds, distinct 1_123
 }
-/// corosync 3.1 goes below.
+/// corosync 3.1 goes below the configured value.
 model DownscaleOfCorosync of Downscale {
   nodes { promises: Corosync31 }
   expect violated floor
 }
 
-/// Who hears that somebody leaves expects only those who are here, and that is soon all: it acts when enough are, and its view waits.
+/// A node that receives a leave expects only the members present, which ends its wait_for_all. It becomes quorate while other members
+/// of its view still wait.
 model LeaverCounts of Conf {
   nodes 5 { waitForAll: Some(true), allowDownscale: true, promises: Corosync31 }
   world {
@@ -58,7 +59,7 @@ model LeaverCounts of Conf {
   }
   expect violated agreed in 6 steps
 }
-/// With two_node as well a pair of four acts, and who comes next believes it and acts, alone in its view.
+/// With two_node too, two of four nodes become quorate. The next node to join adopts their state, and disagrees with its view.
 model PairCounts of LeaverCounts {
   nodes 4 { twoNode: true }
   expect violated agreed in 6 steps
@@ -66,7 +67,7 @@ model PairCounts of LeaverCounts {
 
 // ---------------------------------------------------------------- expected_votes_tracking
 
-/// What a node expected once it expects after every boot.
+/// After a restart, a node expects at least as many votes as it ever did.
 monitor Remembering {
   state {
     most: map<Node, int> = {}
@@ -77,14 +78,14 @@ monitor Remembering {
   }
 }
 
-/// Too few votes are expected, and nodes that have seen more know better even after a reboot.
+/// expected_votes is too low, but nodes that have seen more votes remember them across a restart.
 model Tracking of Uniqueness {
   nodes 2 { votes: { 1: 2, 2: 1 }, expectedVotes: Some(2), expectedVotesTracking: true, waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 2 }
   monitors Formed, Remembering
   expect holds, distinct 145
 }
-/// In corosync 3.1 what is tracked never reaches the disk: here, what an operator asked for.
+/// corosync 3.1 does not persist the tracked value, which here is one that an operator has set.
 model TrackingOfCorosync of Tracking {
   nodes 2 of Voting { votes: { 1: 2, 2: 1 }, expectedVotesTracking: true, waitForAll: Some(true), promises: Corosync31 }
   world {
@@ -108,7 +109,7 @@ model HeavyOfCorosync of Heavy {
 
 // ---------------------------------------------------------------- an operator at work
 
-/// An operator may lower what is expected to what is here; after that it is no longer anybody's promise.
+/// An operator may lower the expected votes to the votes present. After that, two partitions can be quorate.
 model Lowered of Uniqueness {
   nodes { votes: { 1: 2, 2: 1, 3: 1 } }
   world {
@@ -119,7 +120,7 @@ model Lowered of Uniqueness {
   expect violated oneQuorate
 }
 
-/// What it asks for is refused below the votes that are here.
+/// A request to expect fewer votes than are present is refused.
 monitor Refusing {
   on Answered(answer) at node { assert refuses: answer is InvalidParameter }
 }
@@ -134,8 +135,7 @@ model TooFew of Uniqueness {
   monitors Formed, Refusing
   expect holds, distinct 29
 }
-/// Votes that grow while a part of the nodes is not there: it expects no more than before, and does not learn better from
-/// those who are not quorate.
+/// Votes are raised while some nodes are partitioned away. These keep their expected votes, and do not adopt those of inquorate peers.
 model Revoted of Uniqueness {
   world {
     partitions <= 1
@@ -145,7 +145,7 @@ model Revoted of Uniqueness {
   always agreed: forall a, b in alive: a.current == b.current implies a.quorate == b.quorate and a.quorum == b.quorum
   expect violated oneQuorate, violated agreed
 }
-/// Where all are there, or told of it later, they apply the change in one order and agree.
+/// Nodes that are all present apply the changes in one order, and agree.
 model RevotedTogether of Together {
   nodes 3
   world {
@@ -156,7 +156,7 @@ model RevotedTogether of Together {
   sometimes heavy: exists n in alive: n.quorum == 3
   expect holds, distinct 59
 }
-/// Nobody waits any more, but a majority is needed all the same.
+/// After cancel_wait_for_all, quorum still needs a majority.
 model Cancelled of Uniqueness {
   nodes { waitForAll: Some(true) }
   world {
@@ -171,7 +171,7 @@ model Cancelled of Uniqueness {
 
 // ---------------------------------------------------------------- reloads
 
-/// A third node makes a cluster of a pair; wait_for_all, which two_node brought, goes with it.
+/// A reload adds a third node to a pair. It removes two_node, and with it the implied wait_for_all.
 model Grows of Together {
   nodes 3 { votes: { 1: 1, 2: 1 }, twoNode: true }
   world {
@@ -193,7 +193,7 @@ model ReloadFails of Together {
   always unchanged: forall n in alive: n.quorum <= 2 and not n.settings.twoNode
   expect holds, distinct 9
 }
-/// A reload does not begin to wait for all anew.
+/// A reload does not restart wait_for_all.
 model ReloadWaits of Together {
   nodes 3 { waitForAll: Some(true) }
   world {
@@ -233,7 +233,7 @@ model Evens of Uniqueness {
   expect holds, distinct 78
 }
 
-/// two_node gives way to a tie-breaker.
+/// A tie-breaker disables two_node.
 model PairTieBreaker of Uniqueness {
   nodes 2 { twoNode: true, tieBreaker: Lowest }
   world { partitions <= 1  crashes <= 0 }
@@ -247,7 +247,7 @@ stack Advised = Sync, Votequorum
 fn casts(n: Advised): bool = DeviceCastsVote in n.known[n.id].flags
 fn masters(n: Advised): bool = DeviceMasterWins in n.known[n.id].flags
 
-/// Two nodes and a device with one vote (fifty-fifty): whom it votes for may act.
+/// Two nodes share a device with one vote (ffsplit). The node that has its vote is quorate.
 model Device2 of Uniqueness {
   nodes 2 of Advised {
     Sync { services: { 5 } },
@@ -282,13 +282,13 @@ model Device2 of Uniqueness {
   sometimes waitsForIt: exists n in alive: n.syncing
   expect holds, distinct 2_049
 }
-/// A device that votes for two partitions makes both act.
+/// A device that votes for two partitions makes both quorate.
 model DeviceTwice of Device2 {
   always oneQuorate:
     no a, b in alive: a.quorate and b.quorate and not a.current meets b.current and not a.syncing and not b.syncing
   expect violated oneQuorate
 }
-/// master_wins: the device's vote is all it takes, and only its vote.
+/// With master_wins, the device's vote is necessary and sufficient here.
 model MasterWins of Device2 {
   nodes { Votequorum { votes: { n: 2 for n in nodes }, expectedVotes: Some(10) } }
   world {
@@ -308,7 +308,7 @@ model MasterWins of Device2 {
   expect holds, distinct 4_693
 }
 
-/// What comes from the network may be from anybody.
+/// Messages may come from unknown nodes.
 model Strangers of Together {
   nodes 1 { votes: { 1: 1 } }
   world {
@@ -319,7 +319,7 @@ model Strangers of Together {
   }
   expect holds, distinct 8
 }
-/// An inquorate node believes a quorate one about the votes of the device, too, when they are fewer than its own.
+/// An inquorate node adopts the device's votes from a quorate node, even if they are fewer than its own value.
 model Believing of Together {
   nodes 1 {
     votes: { 1: 1 },

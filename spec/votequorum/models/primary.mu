@@ -1,11 +1,11 @@
-/// Primary components: the rings whose members may act, as votequorum says (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual
+/// Primary components are the rings that votequorum declares quorate (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual
 /// Synchrony", 1994, properties 8.1 and 8.2).
 ///
-/// A majority of votes that are always the same is enough for 8.1 (no two at once), and for this much of 8.2: one primary
-/// component and the next have a node in common. That this node still knows of the first (`carried`) is more, and it
-/// does not hold: the node may have died in between, as votequorum keeps nothing on disk, or the ring in which the first was
-/// primary broke before that node heard of it. Whoever keeps state across primary components has to ask who was there, as
-/// views do (spec/groups/views.mu).
+/// A majority of a fixed set of votes gives 8.1 (no two primary components at once) and part of 8.2: consecutive primary components
+/// share a node. The stronger property that this node knows of the earlier component (`carried`) does not hold. The node may have
+/// crashed in between, and votequorum does not store its components, or the earlier ring may have ended before the node learnt that it
+/// was primary. An application that keeps state across primary components must track their members itself, as spec/groups/views.mu
+/// does.
 
 use totem/types: Regular, Multicast, Deliver
 use votequorum/votequorum: QuorumChanged
@@ -13,11 +13,11 @@ use votequorum/models/conf: Voting
 use corosync/models/nodes: TwoCrash
 use totem/models/evs: RingIds
 
-/// Of rings that are primary at some member, in the order in which their first members are told.
+/// Checks the rings that are primary at some member, in the order in which they are first reported.
 monitor PrimaryComponents {
   state {
     last: set<Node> = {}
-    /// Who acts, and with whom.
+    /// The quorate nodes, each with its membership.
     acting: map<Node, set<Node>> = {}
   }
   on QuorumChanged(quorate, members) at node {
@@ -32,7 +32,7 @@ monitor PrimaryComponents {
   on crash at node { acting := acting - { node } }
 }
 
-/// The stronger continuity: somebody who was told of one primary component, and has not died since, is in the next.
+/// The stronger continuity: each primary component has a member that was notified of the previous one and has not crashed since.
 monitor Carried {
   state {
     last: set<Node> = {}
@@ -70,7 +70,7 @@ model Primary4 of Primary3 {
   world { partitions <= 2  crashes <= 1 }
   expect holds, distinct 36_844
 }
-/// Words come in any order, and rings break before all is heard.
+/// Messages arrive in any order, and a membership change may be interrupted.
 model PrimaryGivenUp of Primary3 {
   world {
     views Regular, Multicast, Deliver, any order
@@ -80,44 +80,44 @@ model PrimaryGivenUp of Primary3 {
   }
   expect holds, distinct 22_639
 }
-/// Two whole nodes over the ring, one of which dies and comes back.
+/// Two complete nodes run Totem, and one of them crashes and restarts.
 model PrimaryTwo of TwoCrash {
   monitors RingIds, PrimaryComponents
   expect holds, distinct 804_428
 }
 
-/// As long as nobody dies and no ring is given up, who is in both was told of the first.
+/// Without crashes and interrupted membership changes, the shared node knows of the earlier component.
 model PrimaryCarried of Primary3 {
   world { crashes <= 0 }
   monitors Carried
   expect holds, distinct 219
 }
-/// The only node of both died in between.
+/// The only node that both components share crashed in between.
 model PrimaryForgets of PrimaryCarried {
   world { crashes <= 1 }
   expect violated carried in 6 steps
 }
-/// It lived, and was not told before the ring broke.
+/// The shared node stayed up, but the ring ended before it was notified.
 model PrimaryUntold of PrimaryGivenUp {
   world { crashes <= 0 }
   monitors Carried
   expect violated carried in 4 steps
 }
 
-// ---------------------------------------------------------------- no majority of one and the same number
+// ---------------------------------------------------------------- without a fixed majority
 
-/// two_node: each of a pair acts alone.
+/// With two_node, each node of a pair is quorate alone.
 model PrimaryPair of Primary3 {
   nodes 2 { twoNode: true }
   expect violated unique in 3 steps, violated continuous in 3 steps
 }
-/// auto_tie_breaker: the half that the lowest node was in is not the half that it is in next.
+/// With auto_tie_breaker, successive splits leave the nodes with different lowest members.
 model PrimaryTieBreaker of Primary3 {
   nodes 4 { tieBreaker: Lowest }
   world { partitions <= 2  crashes <= 0 }
   expect violated unique in 6 steps, violated continuous in 6 steps
 }
-/// last_man_standing expects fewer votes after each loss; who was away still expects all of them.
+/// last_man_standing lowers the expected votes after each loss, but absent nodes still expect all votes.
 model PrimaryLastMan of Primary3 {
   nodes 4 { lastManStanding: true, waitForAll: Some(true) }
   world { partitions <= 2  crashes <= 0 }

@@ -8,19 +8,19 @@ use votequorum/models/invariants: Kept
 use votequorum/models/options: ReloadWaits, Grows, Evens, TooFew, Device2, DeviceTwice, ReloadFails, MasterWins,
   PairTieBreaker, Strangers, Believing
 
-/// Upstream until 2015: a tie-breaker did not ask whether the other side could have quorum.
+/// As in corosync until 2015, the tie-breaker does not check whether the other side could have quorum.
 mutant TieBreakerIgnoresOthers of Votequorum on TieBreakerGuard {
   change `and size(previous) - size(current) < quorum` to ``
   caught by oneQuorate
 }
 
-/// Half is taken for a majority.
+/// Half of the votes count as a majority.
 mutant HalfIsEnough of Votequorum on Even {
   change `max((most + 2) div 2, (total() + 2) div 2)` to `max((most + 1) div 2, (total() + 1) div 2)`
   caught by oneQuorate
 }
 
-/// Who went still counts.
+/// The votes of nodes that left still count.
 mutant TheGoneStillVote of Votequorum on Majority3 {
   change `n: if n in gone then s with { member: false } else s
       for n, s in known
@@ -40,15 +40,15 @@ mutant ShowsOldQuorumOnNewRing of Votequorum on Kept {
   caught by decidedOnItsRing
 }
 
-/// A ring that is interrupted before its verdict passes on the quorum that it inherited.
+/// A ring that is interrupted before its quorum decision is reported with the quorum that it inherited.
 mutant ShowsQuorumOfInterruptedRing of Votequorum on DeviceTwice {
   change `if not syncing { conclude() }` to `conclude()`
   caught by decidedOnItsRing
 }
 
-// ---------------------------------------------------------------- faults that corosync once had, each named by its repair
+// ---------------------------------------------------------------- former corosync bugs, each with the commit that fixed it
 
-/// ca320bea: a reload begins to wait for all anew.
+/// ca320bea: a reload restarts wait_for_all.
 mutant ReloadWaitsAnew of Votequorum on ReloadWaits {
   change `if not waits() { wait(false) }` to `wait(waits())`
   caught by quiet
@@ -66,13 +66,13 @@ mutant TieBreakerStaysOff of Votequorum on Evens {
   caught by halfActs
 }
 
-/// 0c16442f: fewer votes may be expected than are here.
+/// 0c16442f: the expected votes may be set below the votes present.
 mutant TooFewAccepted of Votequorum on TooFew {
   change `expected > 0 and expected >= total() and` to ``
   caught by refuses
 }
 
-/// a71ec5d9: a verdict is told at every nodeinfo, and not once for a ring.
+/// a71ec5d9: quorum changes are announced during the synchronisation, instead of once at its end.
 mutant TellsTooEarly of Votequorum on Kept {
   change `if changed and not syncing { announce() }` to `if changed { announce() }`
   caught by onlyNews
@@ -102,26 +102,26 @@ mutant MasterWithoutVote of Votequorum on MasterWins {
   caught by byMaster
 }
 
-/// 3fed1af0: flags that change are no reason to count again.
+/// 3fed1af0: a change of flags causes no recount.
 mutant FlagsDoNotCount of Votequorum on MasterWins {
   change `old != get(known, peer)` to `match old { None => true Some(o) => o with { flags: flags } != known[peer] }`
   caught by agreed
 }
 
-/// c832ade0: two_node goes on beside a tie-breaker.
+/// c832ade0: two_node stays in effect beside a tie-breaker.
 mutant PairWithTieBreaker of Votequorum on PairTieBreaker {
   change `settings.twoNode and config.tieBreaker is Off` to `settings.twoNode`
   caught by oneQuorate
 }
 
-/// f1989556: the votes of a device that is not known are asked of its node.
+/// f1989556: a message about the device makes the node look up an unknown sender.
 mutant DeviceOfStranger of Votequorum on Strangers {
-  change `when peer in keys(known) else "of a node that has not been heard of"
-    let believes` to `let believes`
+  change `when peer in keys(known) else "the node is unknown"
+    let adopts` to `let adopts`
   caught by breach
 }
 
-/// aa295be8: whether the node of a device is quorate is asked of the message about the device, which never says so.
+/// aa295be8: the sender's quorum flag is read from the message about the device, where it is never set.
 mutant AsksTheDevice of Votequorum on Believing {
   change `not quorate and Quorate in known[peer].flags` to `not quorate and false`
   caught by believed
@@ -135,7 +135,7 @@ mutant CountsDeviceAnyhow of Votequorum on DeviceLast3 {
   caught by oneQuorate
 }
 
-/// What the arbiter said of the ring before is taken for this one.
+/// The arbiter's vote for the previous ring counts on this one.
 mutant VotesOnOldRing of DeviceClient on Device4 {
   change `votes := config.everywhere or config.arbiter in all` to `votes := votes or config.arbiter in all`
   caught by oneQuorate

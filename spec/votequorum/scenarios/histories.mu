@@ -6,7 +6,7 @@ use votequorum/models/conf: Conf
 use votequorum/models/options: Departs, Device2
 use votequorum/models/sizes: Nodes3, Nodes4, Nodes5, Nodes6, Nodes7
 
-scenario "a majority acts, the rest does not" on Conf {
+scenario "a majority is quorate, and the minority is not" on Conf {
   restart 1
   restart 2
   expect 1.quorate and 2.quorate
@@ -85,13 +85,13 @@ scenario "a node that left in good order is expected no longer, one that was los
   crash 4
   run ShutDown at 3
   crash 3
-  // Not below what is configured.
+  // The expected votes do not fall below the configured value.
   expect 1.quorum == 2 and 1.known[1].expected == 3 and 1.quorate
   crash 2
   expect not 1.quorate and 1.known[1].expected == 3
 }
 
-scenario "who says that it leaves is gone at once" on Departs {
+scenario "a node that announces its leave stops at once" on Departs {
   restart 1
   restart 2
   restart 3
@@ -114,7 +114,7 @@ scenario "corosync expects fewer than what is configured" on Nodes5 with {
   expect 1.quorum == 3 and 1.known[1].expected == 4
 }
 
-scenario "corosync minds what is configured where somebody leaves, but not where one comes back" on Nodes6 with {
+scenario "corosync applies the configured floor on a leave, but not on a rejoin" on Nodes6 with {
   Votequorum { votes: { n: 1 for n in nodes }, allowDownscale: true, promises: Corosync31 }
 } {
   restart 1
@@ -132,7 +132,7 @@ scenario "corosync minds what is configured where somebody leaves, but not where
   expect 2.quorate and 2.quorum == 3 and 3.quorum == 4 and 6.quorum == 4
 }
 
-scenario "corosync has two parts act, one of which heard of somebody that it leaves" on Nodes7 with {
+scenario "corosync has two quorate partitions after one of them received a leave" on Nodes7 with {
   Votequorum { votes: { n: 1 for n in nodes }, allowDownscale: true, promises: Corosync31 }
 } {
   restart 1
@@ -167,7 +167,7 @@ scenario "what was expected once is expected after a reboot" on Nodes4 with {
   expect 1.barrier == 4 and 1.known[1].expected == 4 and not 1.quorate and not 2.quorate
 }
 
-scenario "corosync that tracks does not hear what it is configured to expect" on Nodes5 with {
+scenario "with tracking, corosync ignores the configured expected votes" on Nodes5 with {
   Votequorum {
     votes: { n: 1 for n in nodes },
     expectedVotes: Some(6),
@@ -182,7 +182,7 @@ scenario "corosync that tracks does not hear what it is configured to expect" on
   expect 1.known[1].expected == 5 and 1.quorum == 3 and 1.quorate
 }
 
-scenario "by the manual it does" on Nodes5 with {
+scenario "with tracking, the manual respects the configured expected votes" on Nodes5 with {
   Votequorum { votes: { n: 1 for n in nodes }, expectedVotes: Some(6), expectedVotesTracking: true }
 } {
   split { 1, 2, 3 }, { 4, 5 }
@@ -248,18 +248,18 @@ scenario "a quorum device votes while it polls, and is waited for on a new ring"
   run PollDevice(name: "q", castsVote: true, ring: Ring(rep: 1, seq: 0)) at 1
   expect DeviceCastsVote in 1.known[1].flags and DeviceCastsVote in 2.known[1].flags
   split { 1 }, { 2 }
-  // The verdict waits for the device; at the other node there is none to wait for.
+  // This node's decision waits for the device. The other node has no device to wait for.
   expect 1.syncing and 1.quorate and not 2.syncing and not 2.quorate
   run PollDevice(name: "q", castsVote: true, ring: Ring(rep: 1, seq: 0)) at 1
   expect not 1.syncing and 1.quorate
-  // Ten seconds without a poll.
+  // Ten seconds pass without a poll.
   settle for 11s
   expect not 1.quorate and DeviceAlive not in 1.known[1].flags
   run PollDevice(name: "q", castsVote: true, ring: Ring(rep: 1, seq: 0)) at 1
   expect 1.quorate
   heal
   expect 1.syncing and 2.syncing
-  // Thirty on a new ring.
+  // On a new ring the timeout is thirty seconds.
   settle for 29s
   expect 1.syncing
   settle for 2s
@@ -268,7 +268,7 @@ scenario "a quorum device votes while it polls, and is waited for on a new ring"
   expect DeviceRegistered not in 1.known[1].flags and 1.deviceName == None and 2.deviceName == None
 }
 
-scenario "in corosync an end to wait_for_all is an end to what an operator expects as well" on Nodes3 with {
+scenario "in corosync, cancel_wait_for_all also resets an operator's expected votes" on Nodes3 with {
   Votequorum { votes: { n: 1 for n in nodes }, waitForAll: Some(true), promises: Corosync31 }
 } {
   restart 1

@@ -1,5 +1,5 @@
-/// Reference outcomes, one for each way that options and histories differ. 1 to 8, 10, 12 to 14, 16, 20, 22 and 23 follow from
-/// votequorum(5); the others are surprises, most of them with two partitions that act, and real corosync has them, too.
+/// Reference outcomes for the combinations of options and histories. Scenarios 1 to 8, 10, 12 to 14, 16, 20, 22 and 23 follow from
+/// votequorum(5). The others show undocumented behaviour that real corosync has too, mostly two quorate partitions.
 
 use votequorum/models/sizes: Nodes2, Nodes3, Nodes4, Nodes5, Nodes6, Nodes8
 
@@ -265,7 +265,7 @@ scenario "21: unless they come from four" on Nodes5 with {
   restart 5
   split { 1, 2, 3, 4 }, { 5 }
   split { 1, 2 }, { 3, 4, 5 }
-  // Which of the three depends on the order in which they hear each other.
+  // The order of delivery decides which of the three nodes it is.
   expect 1.quorate and 2.quorate and (3.quorate or 4.quorate or 5.quorate)
 }
 
