@@ -606,7 +606,7 @@ machine Controller {
   routine recount() {
     replica.cluster.cib.quorate := quorum()
     if quorum() { replica.cluster.cib.panics := true }
-    stale := true
+    abortTransition("the membership or quorum has changed")
     emit Serving(quorate: quorum())
     expect(false)
   }
@@ -629,7 +629,7 @@ machine Controller {
       }
       Ticks(now) => {
         replica.cluster.cib.now := now
-        if index.flying == {} { stale := true }
+        if index.flying == {} { abortTransition("time has advanced, so failures may have expired") }
       }
       Enough => {
         waits := false
@@ -665,7 +665,7 @@ machine Controller {
         when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
         // The graph did not expect an action of an earlier transition, a failure, or a probe that finds the resource active.
         if mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected {
-          stale := true
+          abortTransition("an operation had an unexpected result")
         }
       }
     }
@@ -676,7 +676,7 @@ machine Controller {
     let instance = Instance(name: job.name, number: job.number)
     if job.task == "reload-agent" { reloadable[node] := reloadable[node] - { instance } }
     // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
-    if job.task == "demote" and instance in reloadable[node] { stale := true }
+    if job.task == "demote" and instance in reloadable[node] { abortTransition("a demotion has replaced a reload") }
   }
 
   /// After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
@@ -700,7 +700,7 @@ machine Controller {
     direct(h, Dismiss)
     // The fencing step ends, and so do the node's operations in flight, which will have no result.
     let over = { id for id, s in steps where s.begun and hostOf(s) == Some(h) }
-    if alive or over == {} { stale := true }
+    if alive or over == {} { abortTransition("a node was fenced unexpectedly or while it was online") }
     finish(over)
     fence(fencing - { node })
     // This node still runs, so it was cut off from its storage or the device hit another machine. It stops, as with
@@ -783,7 +783,7 @@ machine Controller {
       }
     }
     cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }
-    stale := true
+    abortTransition("a resource was cleaned up")
   }
 
   /// Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
@@ -802,11 +802,11 @@ machine Controller {
   routine watch(ticket: text, leaving: bool) {
     when leaving != (ticket in keys(vacant)) else "it is as it was"
     vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }
-    stale := true
+    abortTransition("a ticket was granted, revoked or put on standby")
   }
 
   on TicketsAre(tickets) {
-    if tickets != replica.cluster.cib.tickets { stale := true }
+    if tickets != replica.cluster.cib.tickets { abortTransition("the tickets have changed") }
     replica.cluster.cib.tickets := tickets
     if phase == Acting { go() }
   }
@@ -814,7 +814,7 @@ machine Controller {
   on AttributesAre(written) {
     when written != attributes else "nothing has changed"
     attributes := written
-    stale := true
+    abortTransition("the transient attributes have changed")
     if phase == Acting { go() }
   }
 
@@ -865,7 +865,7 @@ machine Controller {
       comparing := {}
       reloadable := {}
     }
-    stale := true
+    abortTransition("the configuration has changed")
     replica.cluster := given with { cib: cib }
   }
 
@@ -904,7 +904,7 @@ machine Controller {
     fenced := fenced - { node }
     emit Reappeared(node)
     held := true
-    stale := true
+    abortTransition("a satellite has reported its state")
   }
   /// The satellite's operations in flight are no longer waited for.
   on RemoteLost(node) in Acting {
@@ -915,7 +915,7 @@ machine Controller {
       if hostOf(steps[min(ids)]) == Some(h) { finish(ids) }
     }
     held := true
-    stale := true
+    abortTransition("a satellite was lost")
   }
   on RemotesSeen(nodes) in Acting {
     seen := seen + { n: ring.seq for n in nodes }
@@ -931,7 +931,7 @@ machine Controller {
   }
   on Proceed(without) in Acting {
     when held or without != unheard else "it goes on already"
-    if without != unheard { stale := true }
+    if without != unheard { abortTransition("the satellites in their grace period have changed") }
     held := false
     unheard := without
     go()
@@ -955,7 +955,7 @@ machine Controller {
       None => if node == self { emit Drain }
       Some(h) => {
         learn(h, marked(known(h), "shutdown", Some(flag(true))))
-        stale := true
+        abortTransition("a node has asked to shut down")
         when node == self else "another node shuts down"
         own := marked(own, "shutdown", Some(flag(true)))
         arm escalation for patience()
@@ -982,13 +982,17 @@ machine Controller {
 
   // ---------------------------------------------------------------- the transition
 
+  /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
+  /// at the call, and is not stored.
+  routine abortTransition(reason: text) { stale := true }
+
   /// Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
   routine go() {
     replica.place.index := replica.place.index + 1
     advance()
     // Only another scheduler run can show what remains after a partial transition, and whether a ticket's resources have stopped.
     if not underWay() and (partial or idle() and exists _, done in vacant: not done) {
-      stale := true
+      abortTransition("another scheduler run is due")
       advance()
     }
     if remotes != {} and idle() { emit RemotesSettled(nodes: online() - members) }
