@@ -6,9 +6,9 @@
 /// member multicasts only its own attributes (`AttributesOf`), which it holds only in memory. No peer can therefore restore a promotion
 /// score from before a restart. A node that returns from fabric fencing loses its attributes.
 ///
-/// cluster/models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
-/// a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that dampened values
-/// are eventually written (`written`, in `AttributeDampened`).
+/// cluster/models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score
+/// from before a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that
+/// dampened values are eventually written (`written`, in `AttributeDampened`).
 
 use totem/types: Ring, Regular, Transitional
 use cluster/controller: Announce, Announced, AttributesAre, Obey, Synchronized
@@ -69,7 +69,7 @@ machine Attributes {
   /// This machine is below the controller in the stack, so all snapshots are delivered before the last status report.
   on Synchronized {
     let snapshot = AttributeSnapshot(since: incarnations[self], attributes: table[self], fenced: lastFenced)
-    emit Announce(word: AttributesOf(attributeRing, snapshot: snapshot))
+    emit Announce(msg: AttributesOf(attributeRing, snapshot: snapshot))
   }
 
   /// Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
@@ -92,8 +92,8 @@ machine Attributes {
     }
   }
 
-  on Announced(word, from) {
-    match word {
+  on Announced(msg, from) {
+    match msg {
       AttributesOf(ring, snapshot) where ring == attributeRing => {
         snapshots[from] := snapshot
         if holders subset keys(snapshots) { merge() }
@@ -104,12 +104,12 @@ machine Attributes {
       }
       AttributeFlush(ring, name) where ring == attributeRing => flush(name)
       Fenced(node, done, _) where done => noteFenced(node)
-      _ => ignore "it is for another machine, or of an earlier ring"
+      _ => ignore "the message is for another machine, or from an earlier ring"
     }
   }
 
   on Obey(order) {
-    when order is ConfirmFenced(node) and node not in holders else "it is no fencing"
+    when order is ConfirmFenced(node) and node not in holders else "the input does not report a fenced node"
     noteFenced(node)
   }
   /// Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
@@ -131,7 +131,7 @@ machine Attributes {
   on WithdrawUpdate(id) { updates := updates - { id } }
 
   routine submit(id: int, p: PendingUpdate) {
-    emit Announce(word: AttributeSet(attributeRing, id: id, update: p.update, since: p.since))
+    emit Announce(msg: AttributeSet(attributeRing, id: id, update: p.update, since: p.since))
   }
   routine conclude(id: int, result: UpdateResult) {
     updates := updates - { id }
@@ -174,8 +174,9 @@ machine Attributes {
     if not armed(dampening(name)) { arm dampening(name) for attribute.dampen }
   }
   on dampening(name) {
-    when phase == Sharing and self == min(holders) else "the first member says it, if need be on the next ring"
-    emit Announce(word: AttributeFlush(attributeRing, name: name))
+    when phase == Sharing and self == min(holders)
+      else "only the member with the lowest id sends this, once all snapshots have arrived"
+    emit Announce(msg: AttributeFlush(attributeRing, name: name))
   }
 
   /// Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
@@ -185,7 +186,7 @@ machine Attributes {
       match get(attributes, name) {
         Some(a) where a.current == None => table[n] := attributes - { name }
         Some(a) where not a.private => table[n][name].written := a.current
-        _ => ignore "it has nothing for the scheduler"
+        _ => ignore "the attribute is unset or private on this node"
       }
     }
     publish()

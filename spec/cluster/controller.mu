@@ -6,34 +6,46 @@
 /// and compute the same transition graph. Each member tracks every action of the graph, and executes only its own. Status is not stored
 /// on disk: it is rebuilt from the members' reports on each new ring (a ring is one corosync membership).
 ///
-/// Messages. Members exchange `CibWord`s: `Announce` multicasts one, and `Announced` delivers it. The controller's main messages are
-/// `Brings` (a member's status report), `Ran` (the result of an operation) and `Fenced` (the result of fencing). This file also
-/// declares the messages and signals shared with the other machines of a node: `cluster/replication` (configuration and requests),
-/// `cluster/leases` (tickets), `cluster/attributes`, `cluster/fence-scheduler`, `cluster/executor` and `cluster/remote-nodes`.
+/// Messages. Members exchange `ControllerMessage`s: `Announce` multicasts one, and `Announced` delivers it. The controller's main
+/// messages are `StateReport` (a member's status report), `OperationResult` (the result of an operation) and `Fenced` (the result of
+/// fencing). `cluster/messages` declares them, and the signals shared with the other machines of a node: `cluster/replication`
+/// (configuration and requests), `cluster/leases` (tickets), `cluster/attributes`, `cluster/fence-scheduler`, `cluster/executor` and
+/// `cluster/remote-nodes`.
+///
+/// This file holds the state, and dispatches delivered messages. The rest of the machine is in `cluster/controller/`:
+///
+/// - `status-exchange`: rebuilds the status on a new ring.
+/// - `results`: records the results of operations and fencing.
+/// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
+/// - `satellites`: tracks the satellites that run resources.
+/// - `shutdown`: shuts a node down cleanly.
+/// - `transition`: computes, executes and aborts transitions.
 ///
 /// A normal run:
 ///
 /// 1. A new ring is installed (`Regular`). The controller drops its transition and enters `Waiting`.
-/// 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `Brings`.
-/// 3. When all reports are delivered, `begin` builds the status from them and enters `Acting`. An absent node is unclean unless a
+/// 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `StateReport`.
+/// 3. When all reports are delivered, `buildStatus` builds the status from them and enters `Acting`. An absent node is unclean unless a
 ///    member knows that it shut down or was fenced.
-/// 4. `plan` runs the scheduler and converts its graph to `Step`s. `advance` fires each step whose predecessors have finished, and the
-///    node that the step names passes it to its executor (`Execute`).
-/// 5. That node multicasts the result (`Ran`). Every member records it, finishes the step and fires its successors.
-/// 6. A failure or any other unplanned change aborts the transition (`stale`). The next one is computed once the actions in flight have
-///    ended.
+/// 4. `computeTransition` runs the scheduler and converts its graph to `Step`s. `advance` fires each step whose predecessors have
+///    finished, and the node that the step names passes it to its executor (`Execute`).
+/// 5. That node multicasts the result (`OperationResult`). Every member records it, finishes the step and fires its successors.
+/// 6. A failure or any other unplanned change aborts the transition (`abortTransition`). The next one is computed once the actions in
+///    flight have ended.
 ///
-/// Invariants, with their property names and some of the models that check them. `promises` states the guarantees and assumptions.
+/// Invariants, with their property names and some of the models that check them. `cluster/properties` states the guarantees and
+/// assumptions.
 ///
 /// - A resource is not active or promoted on more nodes than configured: `once`, in `ClusterRules` and the models derived from it
-///   (cluster/models/single-faults) and in `PairFaults` (cluster/models/combined-faults). `ClusterUnfenced` shows the violation without fencing.
+///   (cluster/models/single-faults) and in `PairFaults` (cluster/models/combined-faults). `ClusterUnfenced` shows the violation without
+///   fencing.
 /// - Members at the same point of the order have the same replica: `agreed`, in `ClusterRules`.
 /// - No resource is started without quorum: `withQuorum`, in `ClusterPart` and `FrozenProbe`.
 /// - A clean shutdown completes without fencing: `leaves` and `notFenced`, in `ClusterShutdown`.
 /// - Liveness: after the faults end, the resources run again: `recovers`, in `PairFaults` and `ClusterRestartsAll`.
 ///
-/// Vocabulary: a `Node` is a corosync node id, and a *host* is the index of a node in the CIB's node list. An `Own` is one node's
-/// section of the status, a `Job` is a resource operation, and an `Ending` is its result (see `cluster/outcomes`).
+/// Vocabulary: a `Node` is a corosync node id, and a *host* is the index of a node in the CIB's node list. A `NodeHistory` is one node's
+/// section of the status, a `Job` is a resource operation, and an `AgentResult` is its result (see `cluster/outcomes`).
 
 use totem/types: Ring, Regular, Transitional
 use votequorum/votequorum: QuorumChanged
@@ -147,7 +159,7 @@ type Order =
 /// was sent on an earlier ring.
 type CibWord =
   // Replication (`cluster/replication`).
-  // The digest of the sender's CIB text, sent before `Offers`.
+  // The digest of the sender's CIB text, sent before `RevisionOffer`.
   | HasDigest(ring: Ring, digest: text)
   // The sender's revision, on a new ring. `served`: the sender has been in a quorate ring since it started.
   | Offers(ring: Ring, revision: Revision, served: bool)
@@ -159,7 +171,7 @@ type CibWord =
   | Asked(id: int, order: Order, base: int)
   // The sender has applied and stored request `id` of node `asker`.
   | Applied(asker: Node, id: int)
-  // The node list in the sender's corosync.conf (see `nodelist`).
+  // The node list in the sender's corosync.conf (see `cluster/nodelist`).
   | Lists(snapshot: Snapshot)
   // Tickets (`cluster/leases`).
   // The grants and revocations that the sender knows, on a new ring.
@@ -193,17 +205,17 @@ type CibWord =
   // The satellites that have connected to the sender, and those whose connection to it has broken.
   | Connects(ring: Ring, gained: set<Node>, broken: set<Node>)
   // A report from a satellite, forwarded by its parent.
-  | Relays(satellite: Node, tenure: Tenure, account: Account)
+  | Relays(satellite: Node, session as "tenure": Tenure, report as "account": Account)
   // The sender has stored the latest configuration, and which satellites have returned.
   | Noted(ring: Ring)
   // Transitions resume without the satellites that are still in their grace period.
   | GoesOn(ring: Ring)
   // The grace period of these satellites has ended.
   | GivesUp(ring: Ring, satellites: set<Node>)
-  // Status (this file).
+  // Status (`cluster/controller`).
   // The sender's status report, on a new ring.
   | Brings(ring: Ring, report: Report)
-  // Sent before `Brings`: resources that an interrupted live migration may have left active (see `cluster/migration`).
+  // Sent before `StateReport`: resources that an interrupted live migration may have left active (see `cluster/migration`).
   | InDoubt(ring: Ring, resources: set<text>)
   // The instances on the sender that can reload instead of restarting. It answers the comparison that began at `place`.
   | CanReload(place: Place, instances: set<Instance>)
@@ -221,18 +233,16 @@ type CibWord =
   | Enough
 
 /// Multicasts a message to all members, including this one.
-signal Announce(word: CibWord)
+signal Announce(msg as "word": CibWord)
 /// Delivers a message, in the ring's total order.
-signal Announced(word: CibWord, from: Node)
-
-// ---------------------------------------------------------------- to and from the runtime
+signal Announced(msg as "word": CibWord, from: Node)
 
 /// Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
 /// `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
 signal Run(job: Job, notice: Notice?)
-/// The result of `Run`.
+/// The result of `RunAgent`.
 signal Ended(job: Job, ending: Ending)
-/// Comes before the `Ended` of a stop whose agent asks for settling stops.
+/// Comes before the `AgentExited` of a stop whose agent asks for settling stops.
 signal Settles(job: Job)
 /// At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
 /// other parameters than the stored CIB has.
@@ -244,8 +254,9 @@ signal ParametersCompared(place: Place, reloadable: set<Instance>)
 /// Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
 /// unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
 signal Ask(id: int, order: Order)
-/// The answer to `Ask`. `done` means that all members have applied the request.
+/// The answer to `SubmitRequest`. `done` means that all members have applied the request.
 signal Answer(id: int, done: bool)
+/// Withdraws an unanswered request.
 signal Withdraw(id: int)
 /// The time in seconds, given periodically so that failures expire.
 signal Clock(now: int)
@@ -257,8 +268,6 @@ signal ShutdownEscalated
 signal FencedAlive
 /// After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
 signal TicketStopped(ticket: text)
-
-// ---------------------------------------------------------------- between the machines of a node
 
 /// To replication, at startup: the CIB to use if none is stored.
 signal FirstCib(cluster: Cluster)
@@ -291,7 +300,7 @@ signal Execute(job: Job, action: int)
 signal CancelRecurring(job: Job)
 /// From the executor: the result of an operation.
 signal Finished(job: Job, ending: Ending)
-/// To the executor: emit `Released` once the running agents have ended.
+/// To the executor: emit `ReadyToExit` once the running agents have ended.
 signal Drain
 /// To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
 /// may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
@@ -380,7 +389,7 @@ machine Controller {
     own: Own = untouched
     /// The probes from `Inherited` whose resources have had no operation yet.
     inherited: map<Job, bool> = {}
-    /// The members' reports on this ring. After `begin` only the fields that are still needed remain (see `spent`).
+    /// The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see `withoutConsumedFields`).
     reports: map<Node, Report> = {}
     /// Nodes that this node has fenced, until the result is delivered or included in a report.
     fenced: set<Node> = {}
@@ -388,11 +397,11 @@ machine Controller {
     released: bool = false
     /// For each node, the resources whose history the next complete transition erases and probes again.
     cleanups: map<Node, set<text>> = {}
-    /// The latest transient attributes from `AttributesAre`.
+    /// The latest transient attributes from `AttributesChanged`.
     attributes: map<Node, map<text, AttributeValue>> = {}
     /// Resources that a live migration may have left active on a node whose history does not show it (see `cluster/migration`).
     doubted: set<text> = {}
-    /// The union of the `InDoubt` messages on a new ring, which becomes `doubted` in `begin`.
+    /// The union of the `InDoubt` messages on a new ring, which becomes `doubted` in `buildStatus`.
     doubts: set<text> = {}
   }
   state in Acting {
@@ -418,7 +427,7 @@ machine Controller {
     reloadable: map<Node, set<Instance>> = {}
     /// Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
     partial: bool = false
-    /// The cluster is starting, and computes no transition until all nodes have joined or `Enough` is delivered.
+    /// The cluster is starting, and computes no transition until all nodes have joined or `StartupTimeout` is delivered.
     waits: bool = false
     /// The transition's `priority-fencing-delay` for each host, in seconds.
     delays: map<int, int> = {}
@@ -457,8 +466,6 @@ machine Controller {
   on Inherited(probes) { inherited := probes }
   on Loaded(cluster) { replica.cluster := cluster }
 
-  // ---------------------------------------------------------------- a new ring
-
   /// In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
   on Transitional {
     suspend()
@@ -477,7 +484,7 @@ machine Controller {
   }
 
   /// Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
-  /// `AllKnowSatellites`.
+  /// `SatellitesSupported`.
   on Synchronized(cluster, changed) {
     doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
     configure(cluster, changed)
@@ -515,8 +522,8 @@ machine Controller {
       absences: absences,
       seen: seen - members
     )
-    if doubted != {} { emit Announce(word: InDoubt(ring, resources: doubted)) }
-    emit Announce(word: Brings(ring, report: mine))
+    if doubted != {} { emit Announce(msg: InDoubt(ring, resources: doubted)) }
+    emit Announce(msg: Brings(ring, report: mine))
   }
 
   /// Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
@@ -532,17 +539,17 @@ machine Controller {
   }
 
   on QuorumChanged(quorate: now) {
-    when now != quorate else "it is as it was"
+    when now != quorate else "the value is unchanged"
     quorate := now
-    if self in keys(reports) { emit Announce(word: HasQuorum(now)) }
+    if self in keys(reports) { emit Announce(msg: HasQuorum(now)) }
   }
 
   /// Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
-  on Announced(word, from) in Waiting {
-    match word {
+  on Announced(msg, from) in Waiting {
+    match msg {
       Brings(theirs, report) where theirs == ring and from in members => {
         reports[from] := report
-        if from == self and report.quorate != quorate { emit Announce(word: HasQuorum(quorate)) }
+        if from == self and report.quorate != quorate { emit Announce(msg: HasQuorum(quorate)) }
         if members subset keys(reports) { begin() }
       }
       InDoubt(theirs, resources) where theirs == ring => doubts := doubts + resources
@@ -553,7 +560,7 @@ machine Controller {
         if from == self { fenced := fenced - { node } }
       }
       Lists(snapshot) => emit NodelistShared(snapshot, from: from)
-      _ => ignore "it is for another machine, or its sender's report will have it"
+      _ => ignore "the message is for another machine, or its sender's report will cover it"
     }
   }
 
@@ -590,7 +597,7 @@ machine Controller {
     go()
   }
 
-  /// Clears the fields of a report that `begin` has consumed. The history of a member that is not `listed` in the CIB is retained,
+  /// Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
   /// because the member may be added later.
   fn spent(report: Report, listed: bool): Report =
     report with {
@@ -611,10 +618,9 @@ machine Controller {
     expect(false)
   }
 
-  // ---------------------------------------------------------------- events, applied by all members in the same order
-
-  on Announced(word, from) in Acting {
-    match word {
+  /// Applies a delivered event. All members apply the same events in the same order.
+  on Announced(msg, from) in Acting {
+    match msg {
       Ran(job, ending) => ranAt(from, job, ending)
       Fenced(node, done, _) where done => fencedAt(node)
       Unfenced(node, done) where done => unfencedAt(node)
@@ -656,8 +662,8 @@ machine Controller {
       Some(h) => {
         learn(h, after(known(h), job, ending))
         replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
-        let deed: Deed = Runs(host: h, job: job)
-        let mine = get(index.flying, deed) ?? {}
+        let command: Deed = Runs(host: h, job: job)
+        let mine = get(index.flying, command) ?? {}
         let reprobe = exists id in mine: isReprobe(steps[id])
         finish(mine)
         if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
@@ -683,7 +689,7 @@ machine Controller {
   /// migrations or repeated probes are complete.
   routine followMigration(job: Job, reprobe: bool) {
     if job.task == "migrate_to" { lasting := lasting + arrivals(steps, job) }
-    when reprobe or job.task == "migrate_from" else "it says nothing of other nodes"
+    when reprobe or job.task == "migrate_from" else "the result proves nothing about other nodes"
     let names = { job.name }
     when no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))
       else "another node or instance is still in doubt"
@@ -693,7 +699,7 @@ machine Controller {
   /// Records that a node has been fenced: it is down and clean, and runs no resources.
   routine fencedAt(node: Node) {
     fenced := fenced - { node }
-    when node in keys(replica.cluster.hosts) else "it has no part in this"
+    when node in keys(replica.cluster.hosts) else "the node is not in the CIB"
     let h = replica.cluster.hosts[node]
     let alive = node in online()
     replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])
@@ -714,7 +720,7 @@ machine Controller {
   /// Records that a node has been unfenced, and finishes that step.
   routine unfencedAt(node: Node) {
     when node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)
-      else "nobody waits for it"
+      else "the transition does not wait for this unfencing"
     let h = replica.cluster.hosts[node]
     finish({ id for id, s in steps & index.fences where s.begun and s.deed == Fences(host: h, action: "on") })
     fence(fencing - { node })
@@ -724,18 +730,17 @@ machine Controller {
   }
 
   on enough in Acting {
-    when self == min(members) else "the first member says it"
-    emit Announce(word: Enough)
+    when self == min(members) else "only the member with the lowest id sends this"
+    emit Announce(msg: Enough)
   }
-  ignore enough in Waiting because "a new ring came in between"
+  ignore enough in Waiting because "a new ring was installed meanwhile"
 
+  /// Multicasts the time, so that all members expire failures at the same point of the order.
   on Clock(now) {
-    when members != {} and self == min(members) else "the first member says it"
-    emit Announce(word: Ticks(now))
+    when members != {} and self == min(members) else "only the member with the lowest id sends this"
+    emit Announce(msg: Ticks(now))
   }
-  on ShareNodelist(snapshot) { emit Announce(word: Lists(snapshot)) }
-
-  // ---------------------------------------------------------------- requests
+  on ShareNodelist(snapshot) { emit Announce(msg: Lists(snapshot)) }
 
   on Obey(order, from) in Acting {
     match order {
@@ -748,7 +753,7 @@ machine Controller {
       LeaseTicket(ticket, _, standby) => watch(ticket, standby)
       _ => return
     }
-    // For a ticket, `cluster/leases` emits `TicketsAre`, whose handler advances the transition.
+    // For a ticket, `cluster/leases` emits `TicketsChanged`, whose handler advances the transition.
     if not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _)) { go() }
   }
   ignore Obey in Waiting because "requests are applied only while the controller serves"
@@ -800,7 +805,7 @@ machine Controller {
 
   /// Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
   routine watch(ticket: text, leaving: bool) {
-    when leaving != (ticket in keys(vacant)) else "it is as it was"
+    when leaving != (ticket in keys(vacant)) else "the value is unchanged"
     vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }
     abortTransition("a ticket was granted, revoked or put on standby")
   }
@@ -819,12 +824,12 @@ machine Controller {
   }
 
   on ParametersCompared(place: asked, reloadable: instances) {
-    emit Announce(word: CanReload(asked, instances: instances))
+    emit Announce(msg: CanReload(asked, instances: instances))
   }
 
   on Reconfigured(cluster, changed) {
     configure(cluster, changed)
-    when phase == Acting else "only a ring that serves changes it"
+    when phase == Acting else "the configuration changes only while the controller acts"
     // Record in the replica the probes that each member now starts in `probeInherited`.
     for n, h in cluster.hosts & keys(reports) {
       for job in { j for j in reports[n].unprobed where j.name in changed or not isConfigured(j, cluster.cib) } {
@@ -869,15 +874,13 @@ machine Controller {
     replica.cluster := given with { cib: cib }
   }
 
-  // ---------------------------------------------------------------- satellites
-
   /// The members and the online satellites.
   fn online(): set<Node> = members + { n for h, n in remotes where isOnline(replica.cluster.cib.nodes[h]) }
 
   /// Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
   routine expect(redefined: bool) {
     let satellites = satellitesOf(replica.cluster)
-    when satellites != {} or remotes != {} else "the cluster has none"
+    when satellites != {} or remotes != {} else "the cluster has no satellites"
     let cib = replica.cluster.cib
     remotes := { h: n for n, h in replica.cluster.hosts & satellites }
     held := true
@@ -908,7 +911,7 @@ machine Controller {
   }
   /// The satellite's operations in flight are no longer waited for.
   on RemoteLost(node) in Acting {
-    when node in keys(replica.cluster.hosts) else "it was removed"
+    when node in keys(replica.cluster.hosts) else "the satellite was removed from the CIB"
     let h = replica.cluster.hosts[node]
     replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])
     for _, ids in index.flying {
@@ -930,22 +933,22 @@ machine Controller {
     go()
   }
   on Proceed(without) in Acting {
-    when held or without != unheard else "it goes on already"
+    when held or without != unheard else "transitions are not suspended"
     if without != unheard { abortTransition("the satellites in their grace period have changed") }
     held := false
     unheard := without
     go()
   }
+
+  // These signals are handled in `cluster/controller/satellites`.
   ignore RemoteFound, RemoteLost, RemotesSeen, RemoteRan, RemoteRetires, Proceed in Waiting
     because "satellites are followed only while the controller serves"
-
-  // ---------------------------------------------------------------- shutdown
 
   /// The `shutdown-escalation` property.
   fn patience(): duration = time(settings(), "shutdown-escalation", 1_200_000) * 1ms
 
   on Ask(order) {
-    when order == Retire else "it is for replication"
+    when order == Retire else "the request is not a shutdown"
     arm escalation for if activeIn(own) == [] then config.parting else patience()
   }
 
@@ -973,14 +976,12 @@ machine Controller {
     }
   }
 
-  /// The `farewell` barrier has been answered, so the node can exit.
+  /// The `shutdownBarrierId` barrier has been answered, so the node can exit.
   on Answer(id) {
-    when id == farewell else "it is for the host"
+    when id == farewell else "the answer is for the runtime"
     cancel escalation
     emit Drain
   }
-
-  // ---------------------------------------------------------------- the transition
 
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
   /// at the call, and is not stored.
@@ -1005,7 +1006,7 @@ machine Controller {
   /// Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
   /// Fencing in progress continues across transitions.
   routine advance() {
-    when not waits else "nodes may still come"
+    when not waits else "the starting cluster still waits for its nodes"
     if stale { windDown() }
     when not held else "satellites have yet to report"
     if stale and config.reloads and not underWay() { compareParameters() }
@@ -1047,7 +1048,7 @@ machine Controller {
   routine refill(host: int) {
     var rest = backlog[host]
     while rest != [] and not isFull(host) limit size(backlog[host]) {
-      // A probe that breaks a cycle (see `ready`) is queued a second time when the cycle has ended.
+      // A probe that breaks a cycle (see `readySteps`) is queued a second time when the cycle has ended.
       if rest[0] in steps and not steps[rest[0]].begun { fire(rest[0]) }
       rest := drop(rest, 1)
     }
@@ -1065,7 +1066,7 @@ machine Controller {
 
   fn unblockedLasting(): set<int> =
     { id for id in lasting where id in steps and not steps[id].begun and no other in steps[id].after: other in steps }
-  /// Fires the `lasting` steps of an aborted transition.
+  /// Fires the `unabortableSteps` steps of an aborted transition.
   routine windDown() {
     while unblockedLasting() != {} limit 10_000 {
       for id in unblockedLasting() { fire(id) }
@@ -1213,7 +1214,7 @@ machine Controller {
         emit Departing(vacant: activeIn(own) == [] and inherited == {})
         emit Ask(id: farewell, order: Barrier)
       }
-      _ => ignore "an event, or fencing"
+      _ => ignore "pseudo-actions and fencing need no work here"
     }
   }
 
@@ -1222,21 +1223,19 @@ machine Controller {
   routine abandonMonitors(host: int, job: Job) {
     when cancelsMonitors(job) and exists o in outcomesOf(known(host), job): o.status == -1 and o.interval > 0
       else "no monitor is pending"
-    for deed, ids in index.flying {
-      if deed is Runs(h, other) and h == host and other.interval > 0 and sameResource(other, job) {
+    for command, ids in index.flying {
+      if command is Runs(h, other) and h == host and other.interval > 0 and sameResource(other, job) {
         finish(ids)
         partial := true
       }
     }
   }
 
-  // ---------------------------------------------------------------- results of this node
-
   /// Records a local result and multicasts it. The replica changes only when the message is delivered.
   on Finished(job, ending) {
-    when job.interval == 0 or isNews(own, job, ending) else "a recurring operation finds what it did before"
+    when job.interval == 0 or isNews(own, job, ending) else "the result of the recurring operation is unchanged"
     own := after(own, job, ending)
-    emit Announce(word: Ran(job, ending: ending))
+    emit Announce(msg: Ran(job, ending: ending))
   }
 
   /// Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.

@@ -2,7 +2,7 @@
 /// runs settling stops (see `cluster/recovery`). It sends no messages.
 ///
 /// The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
-/// agent (`Run`). The result (`Ended`) goes back to the controller as `Finished`.
+/// agent (`RunAgent`). The result (`AgentExited`) goes back to the controller as `Finished`.
 ///
 /// Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
 /// (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
@@ -16,7 +16,7 @@ signal Noticed(job: Job, notice: Notice)
 
 fn subject(job: Job): Instance = Instance(name: job.name, number: job.number)
 
-/// Operations by resource instance. `beside` returns those of a job's instance, and `replaced` sets them.
+/// Operations by resource instance. `jobsOfInstance` returns those of a job's instance, and `withJobs` sets them.
 type Jobs = map<Instance, list<Job>>
 fn beside(jobs: Jobs, job: Job): list<Job> = get(jobs, subject(job)) ?? []
 fn replaced(jobs: Jobs, job: Job, now: list<Job>): Jobs =
@@ -65,8 +65,8 @@ machine Executor {
   on again(job) { run(job) }
 
   /// Cancels recurring operations.
-  routine rest(those: list<Job>) {
-    for job in those {
+  routine rest(jobs: list<Job>) {
+    for job in jobs {
       cancel again(job)
       recurring := minus(recurring, job)
       queue := minus(queue, job)
@@ -81,11 +81,11 @@ machine Executor {
       emit Run(job, notice: get(notices, job))
     }
   }
-  /// Whether the running operation `way` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
-  fn gives(way: Job, next: Job): bool = way.interval > 0 and next.task in { "stop", "demote" }
+  /// Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
+  fn gives(current: Job, next: Job): bool = current.interval > 0 and next.task in { "stop", "demote" }
 
   on Ended(job, ending) {
-    when has(running, job) else "nobody asked for it"
+    when has(running, job) else "the operation is not running"
     running := minus(running, job)
     concluded(job, ending)
     report(job, ending)
@@ -98,7 +98,7 @@ machine Executor {
 
   /// Passes a result to the controller, and schedules the next run of a recurring operation.
   routine report(job: Job, ending: Ending) {
-    when job.task != "settle" else "even its failure changes nothing"
+    when job.task != "settle" else "the result of a settling stop is not recorded"
     when job.interval == 0 or has(recurring, job) else "it was cancelled meanwhile"
     if job.interval > 0 { arm again(job) for job.interval * 1ms }
     emit Finished(job, ending)
@@ -120,7 +120,7 @@ machine Executor {
   fn promises(job: Job): bool = job in keys(notices) and notices[job].planned == Local
 
   on Settles(job) {
-    when promises(job) else "it was promised nothing"
+    when promises(job) else "the stop announced no local restart"
     promised := { j for j in promised where not sameResource(j, job) } + { job }
   }
 

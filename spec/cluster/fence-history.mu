@@ -1,7 +1,7 @@
 /// The fencing history, as in `stonith_admin --history`, and the answers to operators' fencing requests.
 ///
 /// The node that executed a fencing multicasts the result (`FencingEnded`). On each new ring, the members multicast and merge their
-/// histories (`KnowsFencings`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
+/// histories (`FenceHistorySync`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
 /// (cluster/models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
 /// (`bounded`).
 
@@ -42,7 +42,7 @@ machine FenceHistory {
     for node in keys(awaited) & members { conclude(node, Interrupted) }
   }
   on SyncDone {
-    if events != {} { emit Announce(word: KnowsFencings(events)) }
+    if events != {} { emit Announce(msg: KnowsFencings(events)) }
   }
 
   on FencingOrdered(node, request, origin) {
@@ -64,7 +64,8 @@ machine FenceHistory {
     origins := origins - { node }
   }
   on Obey(order, from) {
-    when order is ConfirmFenced(node) and from == self else "it is no result of this node"
+    when order is ConfirmFenced(node) and from == self
+      else "the request is not a fencing confirmation made on this node"
     record(node, "off", Some(self), ByOperator, true)
   }
 
@@ -86,20 +87,20 @@ machine FenceHistory {
   /// The event is added locally at once, because the multicast may be lost in a membership change.
   on EventDated(event) {
     merge({ event })
-    emit Announce(word: FencingEnded(event))
+    emit Announce(msg: FencingEnded(event))
   }
 
-  on Announced(word) {
-    match word {
+  on Announced(msg) {
+    match msg {
       KnowsFencings(theirs) => merge(theirs)
       FencingEnded(event) => {
         merge({ event })
-        when event.action != "on" else "nobody orders unfencing"
+        when event.action != "on" else "operators do not request unfencing"
         if event.done { origins := origins - { event.target } }
         let undone = event.action == "reboot" and get(awaited, event.target) == Some("off")
         conclude(event.target, if not event.done then AllFailed else if undone then Rebooted else AsOrdered)
       }
-      _ => ignore "it is for another machine"
+      _ => ignore "the message is for another machine"
     }
   }
 
@@ -109,7 +110,7 @@ machine FenceHistory {
   }
   /// Answers the local operator, if one is waiting.
   routine conclude(node: Node, outcome: FenceOutcome) {
-    when node in keys(awaited) else "nobody waits here"
+    when node in keys(awaited) else "no operator on this node waits for the result"
     awaited := awaited - { node }
     emit FenceAnswer(node, outcome: outcome)
   }

@@ -24,7 +24,7 @@ type Call = { device: text, action: text, required: bool }
 fn usersOf(work: Work, name: text): set<int> {
   let r = first([i for i in indices(work.resources) where work.resources[i].name == name]) ?? 0
   if work.resources[r].target == stopped { return {} }
-  let spots = [
+  let locations = [
     l
     for l in work.locations
     where work.resources[l.resource].entry in lineage(work.cib, work.resources[r].entry)
@@ -32,8 +32,8 @@ fn usersOf(work: Work, name: text): set<int> {
   return {
     h
     for h in indices(work.hosts)
-    where (work.options.symmetric or exists l in spots: l.scores[h] != None)
-      and sum([l.scores[h] ?? 0 for l in spots]) >= 0
+    where (work.options.symmetric or exists l in locations: l.scores[h] != None)
+      and sum([l.scores[h] ?? 0 for l in locations]) >= 0
   }
 }
 

@@ -4,8 +4,8 @@
 /// passes the request to its `Fencer`, and multicasts the result (`Fenced` or `Unfenced`). All members see a failure at the same point
 /// of the total order, and the next one takes over. When all have failed, the round restarts after a pause.
 ///
-/// `ClusterOneFencer` (cluster/models/combined-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
-/// `ClusterSplitLevel` checks the same for a level of two devices.
+/// `ClusterOneFencer` (cluster/models/combined-faults) checks that resources recover although a member cannot reach the device
+/// (`recovers`), and `ClusterSplitLevel` checks the same for a level of two devices.
 
 use totem/types: Ring, Regular
 use cluster/controller: Announce, Announced, FencingNeeded, FencingOrdered
@@ -106,12 +106,12 @@ machine FenceScheduler {
 
   on FencingOver(node, action, done, succeeded) {
     emit Announce(
-      word: if action == "on" then Unfenced(node, done: done) else Fenced(node, done: done, succeeded: succeeded)
+      msg: if action == "on" then Unfenced(node, done: done) else Fenced(node, done: done, succeeded: succeeded)
     )
   }
 
-  on Announced(word, from) {
-    match word {
+  on Announced(msg, from) {
+    match msg {
       Fenced(node, done, succeeded) where not done => passOn(node, from, succeeded)
       Fenced(node, _, _) where node in keys(ordered) => {
         needed := needed - { node }
@@ -122,13 +122,13 @@ machine FenceScheduler {
         emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
         incarnations[from] := report.since
       }
-      _ => ignore "it is for another machine"
+      _ => ignore "the message is for another machine"
     }
   }
 
   /// Gives the turn to the next member after a failure, or ends the round.
   routine passOn(node: Node, from: Node, succeeded: set<Call>) {
-    when node in keys(rotations) and rotations[node].fencers[0] == from else "it was withdrawn"
+    when node in keys(rotations) and rotations[node].fencers[0] == from else "the request was withdrawn"
     let rotation = rotations[node]
     let all = fencersOf(node, rotation.request.action)
     // If this attempt got further in a level, members that failed at an earlier device of it may now be able to complete it.

@@ -1,13 +1,14 @@
 /// The fencer of one node, in the role of pacemaker-fenced. It calls fence devices level by level, and decides whether their answers
 /// prove that the target is fenced. It sends no messages: `cluster/fence-scheduler` coordinates the members.
 ///
-/// After `FencingWanted` and any delay, the fencer obtains the target's topology (`Survey`), and makes the calls of the lowest level
-/// one at a time (`Shoot`, `Shot`). If a level fails, it tries the next, and finally the target's watchdog. It reports the result in
-/// `FencingOver`. If the target may have rejoined during an attempt, a success proves nothing, and the attempt is repeated if it is
-/// still wanted.
+/// After `FencingWanted` and any delay, the fencer obtains the target's topology (`QueryTopology`), and makes the calls of the lowest
+/// level one at a time (`CallFenceAgent`, `FenceAgentResult`). If a level fails, it tries the next, and finally the target's watchdog.
+/// It reports the result in `FencingOver`. If the target may have rejoined during an attempt, a success proves nothing, and the attempt
+/// is repeated if it is still wanted.
 ///
-/// `FencerLevels` (cluster/models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
-/// levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
+/// `FencerLevels` (cluster/models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and
+/// that levels are tried in order (`lowestFirst`). `FencersOverlap` and the controller's models, such as `ClusterPart`, check
+/// `reallyOff` from `cluster/properties`.
 
 use totem/types: Regular
 use cluster/fence-levels: Call, Topology, callsOf, levelsOf, queriesOf
@@ -31,10 +32,10 @@ signal Reappeared(node: Node)
 signal SwitchedOffLate(node: Node)
 /// An attempt was abandoned after these devices had switched off their supplies of the node.
 signal LeftSwitchedOff(node: Node, devices: set<text>)
-/// Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `Surveyed` is the answer.
+/// Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `TopologyResult` is the answer.
 signal Survey(node: Node)
 signal Surveyed(node: Node, topology: Topology)
-/// Asks the runtime to call a fence agent. `Shot` is the result.
+/// Asks the runtime to call a fence agent. `FenceAgentResult` is the result.
 signal Shoot(device: text, node: Node, name: text, action: text, timeout: int)
 signal Shot(device: text, node: Node, done: bool)
 /// From `cluster/watchdog`: the nodes for which watchdog fencing is available as the last level.
@@ -81,7 +82,7 @@ machine Fencer {
   /// If the same daemon is still running, the reboot in progress has not happened yet. Its success will then come after everything that
   /// this daemon has done, so the attempt is valid again.
   on Rejoined(node, restarted) {
-    when node in keys(attempts) else "nobody fences it"
+    when node in keys(attempts) else "this node is not fencing the target"
     attempts[node].revivable := attempts[node].revivable and not restarted
     if attempts[node].revivable and attempts[node].calls[0].action == "reboot" {
       attempts[node].void := false
@@ -89,7 +90,7 @@ machine Fencer {
   }
 
   on Reappeared(node) {
-    when node in keys(attempts) else "nobody fences it"
+    when node in keys(attempts) else "this node is not fencing the target"
     attempts[node].void := true
   }
 
@@ -103,7 +104,7 @@ machine Fencer {
   }
 
   routine begin(node: Node) {
-    when node in keys(wanted) else "nobody wants it any more"
+    when node in keys(wanted) else "the request is no longer open"
     when node not in keys(attempts) else "one attempt at a time"
     if wanted[node].delay > 0 {
       arm delay(node) for wanted[node].delay * 1ms
@@ -114,7 +115,7 @@ machine Fencer {
   on delay(node) { emit Survey(node) }
 
   on Surveyed(node, topology) {
-    when node in keys(wanted) and node not in keys(attempts) else "a new ring came in between"
+    when node in keys(wanted) and node not in keys(attempts) else "a new ring was installed meanwhile"
     let request = wanted[node]
     let levels = [queriesOf(l) + callsOf(l, request.action) for l in levelsOf(topology, request.action)]
     attempts[node] := Attempt(
@@ -152,7 +153,7 @@ machine Fencer {
 
   on SelfFencing(nodes) { selfFencing := nodes }
   on ResetOver(node, done) {
-    when node in keys(wanted) and wanted[node].action != "on" else "it was withdrawn"
+    when node in keys(wanted) and wanted[node].action != "on" else "the request was withdrawn"
     emit FencingOver(node, action: wanted[node].action, done: done, succeeded: if done then { selfReset } else {})
     wanted := wanted - { node }
   }
@@ -175,7 +176,8 @@ machine Fencer {
   }
 
   on Shot(device, node, done) {
-    when node in keys(attempts) and attempts[node].calls[0].device == device else "nobody called it"
+    when node in keys(attempts) and attempts[node].calls[0].device == device
+      else "no call of this device is in progress"
     let attempt = attempts[node]
     if done { attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] } }
     let last = attempt.calls[0].required and no c in drop(attempt.calls, 1): c.required

@@ -2,12 +2,12 @@
 /// died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
 /// one cannot bring the grant back.
 ///
-/// Grants and revocations arrive as requests (`Obey`), and are ordered by their `Place`. On a new ring, the members multicast those
-/// that they know (`Holds`), and the latest wins for each ticket. The first member whose timer fires multicasts `Expired`, which
-/// revokes that grant on all members. The node that received the request times the lease from then. The others time it from its
-/// delivery, which is on the same ring, and so at most one token timeout later.
+/// Grants and revocations arrive as requests (`ApplyRequest`), and are ordered by their `SequenceNumber`. On a new ring, the members
+/// multicast those that they know (`TicketReport`), and the latest wins for each ticket. The first member whose timer fires multicasts
+/// `Expired`, which revokes that grant on all members. The node that received the request times the lease from then. The others time it
+/// from its delivery, which is on the same ring, and so at most one token timeout later.
 ///
-/// cluster/models/combined-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
+/// cluster/models/leases checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
 /// restore a grant (`notRestored`, in `GrantAfterReboot`).
 
 use totem/types: Ring, Regular
@@ -35,28 +35,28 @@ machine Leases {
 
   on Regular(ring) { position := Place(ring: ring, index: 0) }
 
-  /// `Holds` is sent before the controller's report, so the tickets are known before the first transition.
+  /// `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
   on Synchronized {
     grants := {}
     revocations := {}
     publish()
     if held != {} or revoked != {} {
-      emit Announce(word: Holds(ring: position.ring, grants: held, revoked: revoked))
+      emit Announce(msg: Holds(ring: position.ring, grants: held, revoked: revoked))
     }
   }
 
-  on Announced(word) {
-    match word {
-      Holds(ring, theirs, over) where ring == position.ring => merge(theirs, over)
+  on Announced(msg) {
+    match msg {
+      Holds(ring, theirs, theirRevocations) where ring == position.ring => merge(theirs, theirRevocations)
       Expired(ring, ticket, place) where ring == position.ring => merge({}, { ticket: place })
-      _ => ignore "it is for another machine, or of an earlier ring"
+      _ => ignore "the message is for another machine, or from an earlier ring"
     }
   }
 
   /// Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
-  routine merge(theirs: map<text, Grant>, over: map<text, Place>) {
+  routine merge(theirs: map<text, Grant>, theirRevocations: map<text, Place>) {
     revocations :=
-      revocations + { t: p for t, p in over where t not in keys(revocations) or earlier(revocations[t], p) }
+      revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or earlier(revocations[t], p) }
     grants := valid(
       grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) }
     )
@@ -71,7 +71,7 @@ machine Leases {
   routine publish() { emit TicketsAre(tickets: { t: g.standby for t, g in grants }) }
 
   on Ask(order) {
-    when order is LeaseTicket(ticket, validFor, _) else "it is no lease"
+    when order is LeaseTicket(ticket, validFor, _) else "the request is not for a lease"
     arm expires(ticket) for validFor
   }
 
@@ -87,7 +87,7 @@ machine Leases {
       } else {
         revoke(ticket)
       }
-      _ => ignore "it is about no ticket"
+      _ => ignore "the request does not concern a ticket"
     }
   }
 
@@ -107,9 +107,9 @@ machine Leases {
 
   on expires(ticket) { expire(ticket) }
   routine expire(ticket: text) {
-    when ticket in keys(held) and held[ticket].leased else "it was revoked, or granted without an end"
+    when ticket in keys(held) and held[ticket].leased else "the ticket was revoked, or granted without expiry"
     emit LeaseExpired(ticket)
-    emit Announce(word: Expired(ring: position.ring, ticket: ticket, place: held[ticket].place))
+    emit Announce(msg: Expired(ring: position.ring, ticket: ticket, place: held[ticket].place))
     held := held - { ticket }
   }
 }

@@ -110,8 +110,8 @@ fn arrivals(steps: map<int, Step>, job: Job): set<int> =
   { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
-/// partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not record
-/// migrations, so nothing migrates in a cluster that has any.
+/// partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
+/// record migrations, so nothing migrates in a cluster that has any.
 fn withSafeMigrations(cib: Cib): Cib {
   if migratable(cib) == {} { return cib }
   var barred = dependentsOfAll(cib, dependencies(cib))

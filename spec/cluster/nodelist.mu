@@ -1,35 +1,41 @@
-/// The nodes of the CIB follow the nodelist of corosync.conf, where that says `dynamic: 1`.
+/// Keeps the CIB's node list equal to the nodelist of corosync.conf, if that file sets `dynamic: 1`.
 ///
-/// Each node reads its own file, and tells the ring what it lists. All members then decide the same at the same place of the ring's
-/// order, so nobody acts for the others, and no death leaves a change half done. A node is added when it is listed and has joined. It
-/// is removed when a reload has taken it off the list and it is known to run nothing; never because it is down.
+/// Each node reads its own file, and multicasts the contents (`ShareNodelist`) on each new ring and after each reload. All members then
+/// make the same decision at the same point of the total order (`AmendNodes`). No node acts for the others, so a crash cannot leave a
+/// change half done. A node is added when it is listed and has joined the ring. It is removed when a reload has delisted it and it is
+/// known to run no resources, and never merely because it is down.
+///
+/// `NodelistEdits` and `NodelistRestarts` (cluster/models/nodelist) check the conditions for adding (`listedAndSeen`) and removing a
+/// node (`onlyByDelisting`, `offlineAndClean`), and that all members decide alike (`decideAlike`).
 
 use totem/types: Ring, Regular, SyncDone
 use policy/cib: NodeEntry
 
-/// What one file says, as a whole and by node id. `version` is `totem.config_version`; no `ids` means no nodelist.
+/// The nodelist of one corosync.conf. `version` is `totem.config_version`. `ids` is empty if the file has no nodelist.
 type Listing = { dynamic: bool, version: int, ids: set<Node> }
 
-/// What a member tells the ring. `delisted`: nodes that a reload in this life took off its list. `entry`: itself, as a CIB has nodes.
+/// A member's multicast report. `delisted` holds the nodes that a reload has removed from its list since its daemon started. `entry` is
+/// the member's own node entry for the CIB.
 type Snapshot = { ring: Ring, listing: Listing, delisted: set<Node>, entry: NodeEntry? }
 
-/// The nodes of the CIB by their names, and those that are away and known to run nothing.
+/// The CIB's view of the nodes. `names` maps their ids to their names. `gone` holds the absent nodes that are known to run no
+/// resources.
 type Roster = { quorate: bool, names: map<Node, text>, gone: set<Node> }
 
-/// Why the CIB does not follow the nodelist for a node.
+/// The reason why a node cannot be added to the CIB or removed from it yet.
 type Obstacle = Mismatch | Unlisted | NameTaken | StillOnline | Unclean | NotDynamic
 
-/// From the host: the file was read anew.
+/// From the runtime: corosync.conf was reloaded.
 signal Relisted(listing: Listing, succeeded: bool)
-/// To all members in the ring's order. And back.
+/// Multicasts a snapshot in the ring's total order. `NodelistShared` delivers it.
 signal ShareNodelist(snapshot: Snapshot)
 signal NodelistShared(snapshot: Snapshot, from: Node)
-/// From the controller, whenever it may have changed. And back.
+/// From the controller, after each event that may have changed the roster. `AmendNodes` asks replication to add and remove nodes.
 signal RosterIs(roster: Roster)
 signal Amend(added: map<Node, NodeEntry>, removed: set<Node>)
-/// To the host: exchange datagrams with these nodes from now on.
+/// To the runtime: exchange datagrams with these nodes from now on.
 signal PeersAre(peers: set<Node>)
-/// To the operator, once for each obstacle.
+/// Reports an obstacle to the operator, once each time that it arises.
 signal Deferred(node: Node, obstacle: Obstacle)
 
 machine Nodelist {
@@ -44,7 +50,7 @@ machine Nodelist {
     installed: Ring = Ring(rep: self, seq: 0)
     joined: set<Node> = {}
     snapshots: map<Node, Snapshot> = {}
-    /// Absent until this ring has its CIB.
+    /// The latest roster, or `None` until the controller acts on this ring.
     roster: Roster? = None
     obstacles: map<Node, Obstacle> = {}
   }
@@ -59,16 +65,16 @@ machine Nodelist {
     reach()
   }
   on SyncDone(ring) {
-    when ring == installed else "of an earlier ring"
+    when ring == installed else "the input is from an earlier ring"
     if listing.dynamic { share() }
   }
 
   on Relisted(listing: now, succeeded) {
-    when succeeded else "what was read before goes on"
-    when now != listing else "it says the same"
+    when succeeded else "the reload failed, so the previous nodelist still applies"
+    when now != listing else "the nodelist is unchanged"
     let before = listing
     listing := now
-    when before.dynamic or now.dynamic else "the mode is off"
+    when before.dynamic or now.dynamic else "the nodelist is not dynamic"
     delisted := if now.ids == {} then {} else delisted + before.ids - now.ids
     reach()
     share()
@@ -78,7 +84,7 @@ machine Nodelist {
     emit ShareNodelist(snapshot: Snapshot(ring: installed, listing: listing, delisted: delisted, entry: config.entry))
   }
 
-  /// A delisted member is heard until it leaves: cutting it off would get it fenced.
+  /// Updates the transport's peers. A delisted member stays a peer until it leaves, because cutting it off would get it fenced.
   routine reach() {
     let peers = listing.ids + reached & joined
     when listing.dynamic and listing.ids != {} and peers != reached else "they stay"
@@ -86,15 +92,15 @@ machine Nodelist {
     emit PeersAre(peers)
   }
 
-  // ---------------------------------------------------------------- what all members decide alike
+  // ---------------------------------------------------------------- decisions, made alike by all members
 
   on NodelistShared(snapshot, from) {
-    when snapshot.ring == installed else "of an earlier ring"
+    when snapshot.ring == installed else "the input is from an earlier ring"
     snapshots[from] := snapshot
     decide()
   }
   on RosterIs(roster: now) {
-    when roster != Some(now) else "it is as it was"
+    when roster != Some(now) else "the value is unchanged"
     roster := Some(now)
     decide()
   }
@@ -121,14 +127,14 @@ machine Nodelist {
     if added != {} or removed != {} { emit Amend(added, removed) }
   }
 
-  /// Files of an older version have no say.
+  /// The nodelists of the files with the highest version. Older files are ignored.
   fn newest(): set<set<Node>> =
     { s.listing.ids for _, s in snapshots where no _, o in snapshots: o.listing.version > s.listing.version }
   /// Where there is no nodelist, every node counts as listed.
   fn listedByAll(node: Node): bool = forall ids in newest(): ids == {} or node in ids
   fn listedByNone(node: Node): bool = forall ids in newest(): ids != {} and node not in ids
 
-  /// Only who is on this ring has been seen: a join before a node was removed does not bring it back.
+  /// The nodes to add. Only members of this ring qualify, so a join from before a node's removal does not bring it back.
   fn newcomers(names: map<Node, text>): map<Node, NodeEntry> {
     var added: map<Node, NodeEntry> = {}
     for n, snapshot in snapshots - keys(names) {
@@ -140,7 +146,7 @@ machine Nodelist {
     return added
   }
 
-  /// A delisting is used up with the node that it was about.
+  /// Forgets the delistings of the nodes that are no longer in the CIB.
   routine purge(kept: set<Node>) {
     delisted := delisted - (snapshots[self].delisted - kept)
     snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }

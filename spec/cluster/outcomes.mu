@@ -97,7 +97,7 @@ fn placeBehind(histories: list<History>, name: text): int {
   return low
 }
 
-/// The index of the job's history, or -1. `behind` is the result of `placeBehind` for its name.
+/// The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
 fn placeOf(histories: list<History>, job: Job, behind: int): int {
   var at = behind - 1
   while at >= 0 and histories[at].name == job.name limit behind {
@@ -282,7 +282,7 @@ fn forgotten(own: Own, name: text): Own =
     histories: [h for h in own.histories where h.name != name]
   }
 
-/// Applies a cleanup: deletes the histories and fail counts of these resources, except for the `spared` histories.
+/// Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
 fn cleaned(own: Own, names: set<text>, pinned: set<text>, cib: Cib): Own =
   erased(own, names, spared(own, names, pinned, cib))
 /// The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,

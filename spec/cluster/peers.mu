@@ -27,14 +27,14 @@ fn isOnline(node: NodeEntry): bool = match node.peer {
 fn absenceOf(node: NodeEntry, seq: int): Absence =
   Absence(seq: seq, clean: isClean(node), active: activeIn(ownOf(node)))
 
-/// The state of an absent node, from the latest of the members' `accounts`. It is clean only if that account is no older than the last
-/// ring on which any member has `seen` it. Without an account it has no state, and startup fencing applies.
+/// The state of an absent node, from the latest of the members' `absences`. It is clean only if that entry is no older than the last
+/// ring on which any member has `seen` it. Without an entry it has no state, and startup fencing applies.
 fn accounted(
   node: NodeEntry,
-  accounts: list<Absence>,
+  absences: list<Absence>,
   seen: int
 ): NodeEntry = match last(
-  [a for a in accounts by a.seq, a.clean, if a.clean then -size(a.active) else size(a.active)]
+  [a for a in absences by a.seq, a.clean, if a.clean then -size(a.active) else size(a.active)]
 ) {
   None => node with { transient: [], failures: [], peer: None }
   Some(a) => offline(node, a.clean and a.seq >= seen, a.active)

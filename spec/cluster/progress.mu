@@ -1,5 +1,5 @@
-/// An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (cluster/models/single-faults)
-/// checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
+/// An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules`
+/// (cluster/models/single-faults) checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
 
 use cluster/outcomes: isProbe
 use cluster/steps: Deed, Step
@@ -40,32 +40,32 @@ fn indexOf(steps: map<int, Step>): StepIndex {
 }
 
 /// The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
-fn windowOf(deed: Deed): int? = match deed {
+fn windowOf(command: Deed): int? = match command {
   Runs(h, job) where isProbe(job) or job.task == "start" => Some(h)
   _ => None
 }
 
-fn loaded(load: map<int, int>, deed: Deed, more: int): map<int, int> {
-  if windowOf(deed) == None { return load }
-  let host = windowOf(deed) ?? 0
+fn loaded(load: map<int, int>, command: Deed, more: int): map<int, int> {
+  if windowOf(command) == None { return load }
+  let host = windowOf(command) ?? 0
   let now = (get(load, host) ?? 0) + more
   return if now == 0 then load - { host } else load + { host: now }
 }
 
 /// The index after a step has begun.
-fn withBegun(inout index: StepIndex, id: int, deed: Deed) {
-  if deed is Runs(_, _) { index.flying[deed] := (get(index.flying, deed) ?? {}) + { id } }
-  index.load := loaded(index.load, deed, 1)
+fn withBegun(inout index: StepIndex, id: int, command: Deed) {
+  if command is Runs(_, _) { index.flying[command] := (get(index.flying, command) ?? {}) + { id } }
+  index.load := loaded(index.load, command, 1)
 }
 
 /// The index after a step has finished.
 fn withoutStep(index: StepIndex, id: int, step: Step): StepIndex {
-  let deed = step.deed
-  let others = (get(index.flying, deed) ?? {}) - { id }
+  let command = step.deed
+  let others = (get(index.flying, command) ?? {}) - { id }
   return StepIndex(
     followers: index.followers - { id },
-    flying: if others == {} then index.flying - { deed } else index.flying + { deed: others },
-    load: if step.begun then loaded(index.load, deed, -1) else index.load,
+    flying: if others == {} then index.flying - { command } else index.flying + { command: others },
+    load: if step.begun then loaded(index.load, command, -1) else index.load,
     fences: index.fences - { id },
     releases: index.releases - { id }
   )

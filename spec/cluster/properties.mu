@@ -1,17 +1,17 @@
-/// What a cluster guarantees, in terms of what happens on its machines rather than what its nodes believe. Models, the simulation and
-/// `muster conform` check this text. Whoever plays the machines emits the signals.
+/// The guarantees of a cluster, stated over the real state of its machines rather than its nodes' beliefs. Models, the simulation and
+/// `muster conform` check these monitors. The environment that simulates or observes the machines emits the signals.
 ///
 /// Assumptions:
 ///
 /// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
-/// - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
+/// - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
 ///   operator confirms the fencing of a node only if it is off.
 /// - While a node reboots a target through several devices, at most one other node is in the middle of doing so, once.
 /// - Watchdogs work as `cluster/watchdog` assumes.
 /// - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
-///   involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
-///   their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
-///   daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
+///   involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon on
+///   each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
+///   restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
 /// - A ticket process may lose its state folder, but is not given an old copy of it. A site whose member floats has fencing.
 /// - An acknowledged change survives while one disk that stored it does.
 
@@ -22,14 +22,14 @@ use cluster/controller: Departing, Serving
 
 // ---------------------------------------------------------------- 1. Active and promoted no more often than configured
 
-/// A promoted instance has both roles of its resource. With two sites, resources have one name only if they depend on one ticket.
+/// A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
 type Role = { resource: text, promoted: bool }
 type Activity = map<Role, set<Node>>
 
-/// At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`.
+/// A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
 signal Activated(role: Role, most: int)
 signal Deactivated(role: Role)
-/// The machine loses its power or is isolated; it boots. A daemon that dies is neither.
+/// A machine loses its power or is isolated; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
 signal PoweredOff(machine: Node)
 signal PoweredOn(machine: Node)
 
@@ -58,8 +58,9 @@ monitor ActiveOnce {
 
 // ---------------------------------------------------------------- 2. No acknowledged change is reverted
 
-/// From the nodes of one cluster: a change is stored; the operator is told that it is done; a new ring replaces the stored
-/// configuration, whose text is `preserved` if it stays on disk and any conflict is reported; a quorate ring acts on a configuration.
+/// The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
+/// operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
+/// reported. `InForce`: a quorate ring acts on a configuration.
 signal Revised(revision: Revision, parent: Revision)
 signal Acknowledged(revision: Revision)
 signal Superseded(old: Revision, new: Revision, preserved: bool)
@@ -107,7 +108,7 @@ monitor ChangesKept {
 monitor FencedIsOff {
   state {
     off: set<Node> = {}
-    /// By fencer, the targets that it has called a device for, and those of them that have not been off since.
+    /// For each fencer, the targets for which it has called a device. `survivors` holds those that have not been off since.
     targets: map<Node, set<Node>> = {}
     survivors: map<Node, set<Node>> = {}
   }
@@ -132,12 +133,13 @@ monitor FencedIsOff {
   }
 }
 
-/// A watchdog may act before anyone waits for it, and a node that has shut down with nothing running needs no reset.
+/// Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
+/// has shut down without active resources needs no reset.
 monitor ResetInTime {
   state {
-    /// Machines that may run something.
+    /// The machines that may run resources.
     served: set<Node> = {}
-    /// By fencer, those of them that it waits for, and that have not been off since.
+    /// For each fencer, the machines in `served` whose reset it awaits, and that have not been off since.
     unreset: map<Node, set<Node>> = {}
     departed: set<Node> = {}
   }
@@ -165,8 +167,9 @@ monitor ResetInTime {
 
 // ---------------------------------------------------------------- 4. After the faults everything runs, and the cluster is idle
 
-/// Faults have ended long enough ago, there is quorum, and some member can fence each lost node. `runnable`: how many instances the CIB
-/// and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
+/// The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
+/// instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
+/// open.
 signal Quiescent(runnable: map<Role, int>, idle: bool)
 
 fn recovered(active: Activity, runnable: map<Role, int>, idle: bool): bool =

@@ -1,6 +1,6 @@
 /// Recovery hints. A stop operation informs its agent whether a start will follow, and how many more failures the node is allowed. The
-/// hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (cluster/models/recovery) check
-/// them.
+/// hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles`
+/// (cluster/models/recovery) check them.
 
 use cluster/outcomes: Job, isProbe, sameResource
 use cluster/steps: jobOf

@@ -2,10 +2,10 @@
 /// parent's commands to a local `Executor`, and keeps its own resource history as a member does. Without a parent, its resources and
 /// their monitors keep running.
 ///
-/// Each tenure begins with an `Enquire` from the parent, which the satellite answers with its whole history. It then executes each
-/// `Direct` of that tenure, and sends the results in `Render`. Commands of any other tenure are dropped. `cluster/remote-nodes`
-/// describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not started again (`startedOnce`), and
-/// that operations do not overlap (`oneAtATime`).
+/// Each session begins with a `RequestState` from the parent, which the satellite answers with its whole history. It then executes each
+/// `RemoteCommand` of that session, and sends the results in `SendReport`. Commands of any other session are dropped.
+/// `cluster/remote-nodes` describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not
+/// started again (`startedOnce`), and that operations do not overlap (`oneAtATime`).
 
 use satellite/satellite: Attached, Detached
 use cluster/controller: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, flag
@@ -30,7 +30,7 @@ fn isLater(one: Tenure, other: Tenure?): bool = match other {
 
 machine RemoteExecutor {
   config {
-    /// How long a satellite without active resources waits for a tenure in which to request its shutdown.
+    /// How long a satellite without active resources waits for a session in which to request its shutdown.
     parting: duration = 15s
     /// How long any satellite waits for `Dismiss` after it has begun to shut down.
     escalation: duration = 20min
@@ -38,7 +38,7 @@ machine RemoteExecutor {
   /// `Dismissed`: the daemon exits once its agents have ended.
   phases Working, Dismissed
   durable {
-    /// For each resource, the revision at which its parameters last changed, as of the last `Enquire`.
+    /// For each resource, the revision at which its parameters last changed, as of the last `RequestState`.
     definitions: map<text, Revision> = {}
     /// Resources whose parameters have changed since their last start here.
     redefined: set<text> = {}
@@ -46,9 +46,9 @@ machine RemoteExecutor {
   state {
     /// The current parent.
     master: Node? = None
-    /// The latest tenure with that parent.
-    tenure: Tenure? = None
-    /// That tenure is still valid.
+    /// The latest session with that parent.
+    session as "tenure": Tenure? = None
+    /// That session is still valid.
     holds: bool = false
     /// This satellite's resource history.
     own: Own = untouched
@@ -72,8 +72,9 @@ machine RemoteExecutor {
 
   on Attached(parent) {
     master := Some(parent)
-    // The bond already excludes earlier parents. The old tenure must be forgotten, because ring ids restart if a ring loses its state.
-    tenure := None
+    // The satellite protocol already excludes earlier parents. The old session must be forgotten, because ring ids restart if a ring
+    // loses its state.
+    session := None
     holds := false
   }
   on Detached {
@@ -81,10 +82,10 @@ machine RemoteExecutor {
     holds := false
   }
 
-  on Enquire(tenure: next, defined) from peer in Working {
-    when master == Some(peer) else "an earlier parent"
-    when isLater(next, tenure) else "an earlier tenure"
-    tenure := Some(next)
+  on Enquire(session: next, defined) from peer in Working {
+    when master == Some(peer) else "the peer is not the current parent"
+    when isLater(next, session) else "the request is from an earlier session"
+    session := Some(next)
     holds := true
     let changed = { name for name, at in defined where get(definitions, name) != Some(at) }
     own := outdated(own, changed)
@@ -93,14 +94,14 @@ machine RemoteExecutor {
     render(WholeState(own))
   }
 
-  /// Sends a report to the parent, if there is a valid tenure.
-  routine render(account: Account) {
-    when tenure is Some(t) and holds else "the next tenure begins with all of its state"
-    send Render(tenure: t, account: account) to master ?? self
+  /// Sends a report to the parent, if there is a valid session.
+  routine render(report: Account) {
+    when session is Some(t) and holds else "the next session begins with a full report"
+    send Render(session: t, report: report) to master ?? self
   }
 
-  on Direct(tenure: theirs, directive, notice, call) from peer in Working {
-    when holds and master == Some(peer) and tenure == Some(theirs) else "the ring has a later report, which lacks this"
+  on Direct(session: theirs, directive, notice, call) from peer in Working {
+    when holds and master == Some(peer) and session == Some(theirs) else "the command is not from the current session"
     match directive {
       BeginJob(job, action, now) => {
         fatal := now
@@ -109,7 +110,7 @@ machine RemoteExecutor {
         emit Supplied(job, call: call)
         match notice {
           Some(given) => emit Noticed(job, notice: given)
-          None => ignore "it is no stop"
+          None => ignore "the operation is not a stop"
         }
         emit Execute(job, action: action)
       }
@@ -127,10 +128,10 @@ machine RemoteExecutor {
       }
     }
   }
-  ignore Enquire, Direct in Dismissed because "it only waits for its agents"
+  ignore Enquire, Direct in Dismissed because "the daemon only waits for its agents to end"
 
   on Finished(job, ending) {
-    when job.interval == 0 or isNews(own, job, ending) else "a recurring operation finds what it did before"
+    when job.interval == 0 or isNews(own, job, ending) else "the result of the recurring operation is unchanged"
     own := ended(own, job, ending, fatal)
     render(JobResult(job, ending: ending))
   }
@@ -148,7 +149,7 @@ machine RemoteExecutor {
     if holds or activeIn(own) != [] { arm parting } else { escalate() }
   }
   on escalation in Working { escalate() }
-  ignore Resign, parting, escalation in Dismissed because "it leaves already"
+  ignore Resign, parting, escalation in Dismissed because "the daemon is already exiting"
 
   /// Exits without a clean shutdown.
   routine escalate() {

@@ -26,14 +26,14 @@ type Directive =
   // Makes the daemon exit, because its shutdown is complete or it was fenced.
   | Dismiss
 
-/// A report from a satellite. The first of each tenure is `WholeState`; results and a shutdown request may follow.
+/// A report from a satellite. The first of each session is `WholeState`; results and a shutdown request may follow.
 type Account = WholeState(own: Own) | JobResult(job: Job, ending: Ending) | ShutdownWanted
 
-/// To a satellite: starts a tenure, and asks for its state. `defined` gives the revision at which each resource's parameters last
+/// To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
 /// changed.
-message Enquire(tenure: Tenure, defined: map<text, Revision>)
+message Enquire(session as "tenure": Tenure, defined: map<text, Revision>)
 /// To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, encrypted like the CIB's
 /// text.
-message Direct(tenure: Tenure, directive: Directive, notice: Notice?, call: text)
+message Direct(session as "tenure": Tenure, directive: Directive, notice: Notice?, call: text)
 /// To the parent: a report.
-message Render(tenure: Tenure, account: Account)
+message Render(session as "tenure": Tenure, report as "account": Account)

@@ -2,21 +2,22 @@
 /// satellite's side, and `cluster/remote-messages` has the messages between the two.
 ///
 /// Like a member, a satellite is the authority on its own resource history. It reports that history in full at the start of each
-/// *tenure*, a session that ends with the ring, the connection or the satellite's daemon. Nothing is retransmitted. An action that was
+/// *session*, which ends with the ring, the connection or the satellite's daemon. Nothing is retransmitted. An action that was
 /// lost with a connection is missing from the next report, so the next transition schedules it again. An action that arrived appears in
 /// the report as pending or with its result.
 ///
 /// A normal run:
 ///
-/// 1. On a new ring, the members exchange `Misses`. The controller then lists the CIB's satellites in `Expecting`.
-/// 2. Each parent multicasts its connections (`Connects`), which starts their tenures, and sends `Enquire` to those satellites.
-/// 3. A satellite answers with its whole state (`Render`), which its parent multicasts (`Relays`).
-/// 4. Every member stores that the satellite is back, and multicasts `Noted`. After the last of these, the controller may `Proceed`.
-/// 5. The parent sends the satellite its actions (`Direct`), and relays the results.
+/// 1. On a new ring, the members exchange `OverdueSatellites`. The controller then lists the CIB's satellites in `SatellitesExpected`.
+/// 2. Each parent multicasts its connections (`ConnectionChanges`), which starts their sessions, and sends `RequestState` to those
+///    satellites.
+/// 3. A satellite answers with its whole state (`SendReport`), which its parent multicasts (`RelayedReport`).
+/// 4. Every member stores that the satellite is back, and multicasts `StoredAck`. After the last of these, the controller may `Proceed`.
+/// 5. The parent sends the satellite its actions (`RemoteCommand`), and relays the results.
 ///
-/// No transition is computed while a satellite that may have active resources has not reported. After a short delay (`GoesOn`),
-/// transitions may resume with the actions that do not depend on it (see `cluster/remote-grace`). After the grace period (`GivesUp`)
-/// it is lost, and is fenced.
+/// No transition is computed while a satellite that may have active resources has not reported. After a short delay
+/// (`ResumeWithoutSatellites`), transitions may resume with the actions that do not depend on it (see `cluster/remote-grace`). After
+/// the grace period (`GracePeriodOver`) it is lost, and is fenced.
 ///
 /// `RemoteRules` and the models derived from it (cluster/models/remote) check that a resource is active at most once (`once`) and that the
 /// members' replicas agree (`agreed`). In addition, a change of parent neither stops a resource nor fences the satellite (`untouched`,
@@ -35,16 +36,16 @@ use cluster/replication: CibLoaded, SaveCib
 use cluster/revisions: Revision
 
 /// Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
-signal Prepare(satellite: Node, tenure: Tenure, directive: Directive, notice: Notice?)
-signal Prepared(satellite: Node, tenure: Tenure, directive: Directive, notice: Notice?, call: text)
+signal Prepare(satellite: Node, session as "tenure": Tenure, directive: Directive, notice: Notice?)
+signal Prepared(satellite: Node, session as "tenure": Tenure, directive: Directive, notice: Notice?, call: text)
 /// For the log: the grace period of these satellites has ended.
 signal GraceExpired(satellites: set<Node>)
 
-/// A satellite's current tenure: its parent, the tenure's serial number, and whether its whole state has been delivered.
+/// A satellite's current session: its parent, the session's serial number, and whether its whole state has been delivered.
 type Liaison = { parent: Node, serial: int, reported: bool }
 
 machine RemoteNodes {
-  /// `Tracking` begins with the controller's first `Expecting` on a ring.
+  /// `Tracking` begins with the controller's first `SatellitesExpected` on a ring.
   phases Dormant, Tracking
   state {
     /// The current ring.
@@ -75,24 +76,24 @@ machine RemoteNodes {
     acts: bool = false
     /// The `satellite-grace` property.
     grace: duration = 0s
-    /// The number of `Connects` delivered on this ring, which numbers the tenures.
+    /// The number of `ConnectionChanges` delivered on this ring, which numbers the sessions.
     serial: int = 0
-    /// The current tenure of each satellite that has one.
+    /// The current session of each satellite that has one.
     liaisons: map<Node, Liaison> = {}
     /// Satellites that may have active resources and have not reported.
     awaited: set<Node> = {}
-    /// Those of `awaited` for which the timer `patience` is running.
+    /// Those of `awaited` for which the timer `gracePeriod` is running.
     timed: set<Node> = {}
     /// Those of `awaited` without which transitions continue.
     excused: set<Node> = {}
-    /// The timer `lull` has been started to excuse the others.
+    /// The timer `resumeDelay` has been started to excuse the others.
     lulling: bool = false
-    /// Satellites that have reported and wait for the next round of `Noted`. No action is sent to a satellite until every member has
+    /// Satellites that have reported and wait for the next round of `StoredAck`. No action is sent to a satellite until every member has
     /// stored its return, and has invalidated any attempt of its own to fence it.
     unnoted: set<Node> = {}
     /// The satellites that the current round covers.
     noting: set<Node> = {}
-    /// The members whose `Noted` is outstanding in the current round.
+    /// The members whose `StoredAck` is outstanding in the current round.
     silent: set<Node> = {}
     /// The configuration has changed since the last round began, so another round is needed.
     revised: bool = false
@@ -100,7 +101,7 @@ machine RemoteNodes {
     gained: set<Node> = {}
     /// Broken connections of this node that have not been multicast yet.
     broken: set<Node> = {}
-    /// A `Connects` of this node is in flight. Further changes wait, and are sent in one batch.
+    /// A `ConnectionChanges` of this node is in flight. Further changes wait, and are sent in one batch.
     announcing: bool = false
     /// The current transition's recovery hints for the stops on each connected satellite.
     notices: map<Node, map<Job, Notice>> = {}
@@ -115,13 +116,13 @@ machine RemoteNodes {
   timer suspicion = 30s
 
   on CibLoaded(stored) {
-    when stored is Some(s) else "nothing has changed yet"
+    when stored is Some(s) else "no configuration is stored yet"
     defined := s.current.defined
   }
   on SaveCib(stored) {
     defined := stored.current.defined
     vetted := {}
-    when phase == Tracking else "all members store it before they say what they miss"
+    when phase == Tracking else "all members store it before they report overdue satellites"
     revised := true
   }
   on RemotesSettled(nodes) { vetted := vetted + nodes }
@@ -145,12 +146,12 @@ machine RemoteNodes {
   }
 
   on Synchronized(cluster) {
-    when satellitesOf(cluster) != {} and peers != {} else "there is nothing to agree on"
-    emit Announce(word: Misses(ring: current, satellites: overdue, vetted: vetted))
+    when satellitesOf(cluster) != {} and peers != {} else "the CIB has no satellites, or the ring has ended"
+    emit Announce(msg: Misses(ring: current, satellites: overdue, vetted: vetted))
   }
-  on Announced(word, from) in Dormant {
-    when word is Misses(ring, satellites, theirs) and ring == current and from in peers
-      else "it is for another machine, or of an earlier ring"
+  on Announced(msg, from) in Dormant {
+    when msg is Misses(ring, satellites, theirs) and ring == current and from in peers
+      else "the message is for another machine, or from an earlier ring"
     vouched := vouched + theirs
     if satellites != None { agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {})) }
     capable := capable + { from }
@@ -162,7 +163,8 @@ machine RemoteNodes {
       become Tracking
       overdue := agreed
       vetted := vouched
-      // The first satellite was added on this ring, so no `Misses` were exchanged. A round of `Noted` shows the members' support
+      // The first satellite was added on this ring, so no `OverdueSatellites` were exchanged. A round of `StoredAck` shows the members'
+      // support
       // instead.
       if capable != peers { beginRound() }
     }
@@ -171,7 +173,7 @@ machine RemoteNodes {
     acts := acting
     grace := wait
     if acts or overdue != None { overdue := Some((overdue ?? {}) & unclean) }
-    // A satellite learns of changed parameters only from `Enquire`, so such a change ends all tenures.
+    // A satellite learns of changed parameters only from `RequestState`, so such a change ends all sessions.
     for s in if redefined then keys(liaisons) else keys(liaisons) - listed { endTenure(s) }
     awaited := awaited & listed + (added & unclean - (overdue ?? {}))
     gained := (gained + added & linked) & listed
@@ -182,45 +184,45 @@ machine RemoteNodes {
 
   on Linked(satellite) {
     linked := linked + { satellite }
-    when phase == Tracking else "the next ring hears of it"
+    when phase == Tracking else "the connection is announced on the next ring"
     gained := gained + { satellite } & listed
     announce()
   }
   on Unlinked(satellite) {
     linked := linked - { satellite }
-    when phase == Tracking else "the next ring does not hear of it"
+    when phase == Tracking else "the next ring is only informed of open connections"
     gained := gained - { satellite }
     broken := broken + { satellite } & listed
     announce()
   }
   /// Multicasts the changes in this node's connections.
   routine announce() {
-    when not announcing and gained + broken != {} else "the next announcement has it"
-    emit Announce(word: Connects(ring: current, gained: gained, broken: broken))
+    when not announcing and gained + broken != {} else "nothing has changed, or an announcement is in flight"
+    emit Announce(msg: Connects(ring: current, gained: gained, broken: broken))
     announcing := true
     gained := {}
     broken := {}
   }
 
-  on Render(tenure, account) from satellite in Tracking {
-    when isHeld(satellite, tenure, self) else "of an earlier tenure"
-    emit Announce(word: Relays(satellite, tenure: tenure, account: account))
+  on Render(session, report) from satellite in Tracking {
+    when isHeld(satellite, session, self) else "the report is from an earlier session"
+    emit Announce(msg: Relays(satellite, session: session, report: report))
   }
-  ignore Render in Dormant because "the next tenure begins with all of its state"
+  ignore Render in Dormant because "the next session begins with a full report"
 
-  /// Whether this is the satellite's current tenure, with this parent.
-  fn isHeld(satellite: Node, tenure: Tenure, parent: Node): bool = match get(liaisons, satellite) {
-    Some(l) => l.parent == parent and tenure == Tenure(ring: current, serial: l.serial)
+  /// Whether this is the satellite's current session, with this parent.
+  fn isHeld(satellite: Node, session: Tenure, parent: Node): bool = match get(liaisons, satellite) {
+    Some(l) => l.parent == parent and session == Tenure(ring: current, serial: l.serial)
     None => false
   }
   fn isParentOf(satellite: Node): bool = satellite in keys(liaisons) and liaisons[satellite].parent == self
 
   // ---------------------------------------------------------------- events, applied by all members in the same order
 
-  on Announced(word, from) in Tracking {
-    match word {
-      Connects(ring, more, fewer) where ring == current => connect(from, more & listed, fewer)
-      Relays(satellite, tenure, account) where isHeld(satellite, tenure, from) => hear(satellite, account)
+  on Announced(msg, from) in Tracking {
+    match msg {
+      Connects(ring, opened, closed) where ring == current => connect(from, opened & listed, closed)
+      Relays(satellite, session, report) where isHeld(satellite, session, from) => hear(satellite, report)
       Noted(ring) where ring == current => {
         silent := silent - { from }
         capable := capable + { from }
@@ -240,29 +242,30 @@ machine RemoteNodes {
     review()
   }
 
-  /// Applies a `Connects`: ends the tenures of the broken connections (`fewer`), and starts tenures for the new ones (`more`).
-  routine connect(parent: Node, more: set<Node>, fewer: set<Node>) {
-    for s in fewer & keys(liaisons) {
+  /// Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
+  /// (`opened`).
+  routine connect(parent: Node, opened: set<Node>, closed: set<Node>) {
+    for s in closed & keys(liaisons) {
       if liaisons[s].parent == parent { endTenure(s) }
     }
     serial := serial + 1
-    for s in more {
+    for s in opened {
       if s in keys(liaisons) { forgetState(s) }
       liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)
     }
-    when parent == self else "another node enquires"
+    when parent == self else "another node is the parent"
     announcing := false
-    gained := gained - more & fewer
-    send Enquire(tenure: Tenure(ring: current, serial: serial), defined: defined) to more & linked
+    gained := gained - opened & closed
+    send Enquire(session: Tenure(ring: current, serial: serial), defined: defined) to opened & linked
   }
 
   /// Marks the state of a satellite that had reported as unknown again.
   routine forgetState(satellite: Node) {
-    when liaisons[satellite].reported else "nothing was known"
+    when liaisons[satellite].reported else "the satellite had not reported"
     awaited := awaited + { satellite }
     emit RemoteLost(node: satellite)
   }
-  /// Ends a tenure. A parent that is still connected to the satellite starts the next one.
+  /// Ends a session. A parent that is still connected to the satellite starts the next one.
   routine endTenure(satellite: Node) {
     forgetState(satellite)
     liaisons := liaisons - { satellite }
@@ -270,8 +273,8 @@ machine RemoteNodes {
   }
 
   /// Passes a satellite's delivered report to the controller.
-  routine hear(satellite: Node, account: Account) {
-    match account {
+  routine hear(satellite: Node, report: Account) {
+    match report {
       WholeState(own) where not liaisons[satellite].reported => {
         liaisons[satellite].reported := true
         unnoted := unnoted + { satellite }
@@ -289,18 +292,19 @@ machine RemoteNodes {
         ending: ending
       )
       ShutdownWanted where liaisons[satellite].reported => emit RemoteRetires(node: satellite)
-      _ => ignore "it is out of turn"
+      _ => ignore "the report is out of sequence"
     }
   }
 
-  /// Starts a round of `Noted`. Durable state is saved before a step's messages are sent, so `Noted` proves that `seen` is on disk.
+  /// Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
+  /// disk.
   routine beginRound() {
     noting := unnoted
     unnoted := {}
     silent := peers
     revised := false
     emit RemotesSeen(nodes: noting)
-    emit Announce(word: Noted(ring: current))
+    emit Announce(msg: Noted(ring: current))
   }
 
   /// Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
@@ -325,7 +329,7 @@ machine RemoteNodes {
   }
 
   on SwitchedOffLate(node) in Tracking {
-    when node in listed else "it is no satellite"
+    when node in listed else "the node is not a satellite"
     switchedOff := switchedOff + { node }
     arm suspicion
     skipGrace()
@@ -337,21 +341,21 @@ machine RemoteNodes {
   /// once.
   routine skipGrace() {
     let lost = switchedOff & timed - keys(liaisons)
-    when lost != {} else "none of them is missing"
+    when lost != {} else "no satellite that was switched off is in its grace period"
     switchedOff := switchedOff - lost
-    emit Announce(word: GivesUp(ring: current, satellites: lost))
+    emit Announce(msg: GivesUp(ring: current, satellites: lost))
   }
 
   on lull in Tracking {
-    when self == min(peers) else "the first member says it"
-    emit Announce(word: GoesOn(ring: current))
+    when self == min(peers) else "only the member with the lowest id sends this"
+    emit Announce(msg: GoesOn(ring: current))
   }
 
   on patience in Tracking {
-    when self == min(peers) else "the first member says it"
-    emit Announce(word: GivesUp(ring: current, satellites: timed))
+    when self == min(peers) else "only the member with the lowest id sends this"
+    emit Announce(msg: GivesUp(ring: current, satellites: timed))
   }
-  ignore patience, lull, suspicion in Dormant because "a new ring came in between"
+  ignore patience, lull, suspicion in Dormant because "a new ring was installed meanwhile"
 
   // ---------------------------------------------------------------- the transition
 
@@ -359,7 +363,7 @@ machine RemoteNodes {
     notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }
   }
 
-  /// Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the tenure.
+  /// Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
   on Directed(node, directive) in Tracking {
     // A satellite that has only just reported may have booted since it was fenced, and must not be made to exit.
     let spared = directive == Dismiss and (node in unnoted or node in noting)
@@ -368,10 +372,10 @@ machine RemoteNodes {
         BeginJob(job, _, _) => get(get(notices, node) ?? {}, job)
         _ => None
       }
-      let tenure = Tenure(ring: current, serial: liaisons[node].serial)
-      emit Prepare(satellite: node, tenure: tenure, directive: directive, notice: notice)
+      let session = Tenure(ring: current, serial: liaisons[node].serial)
+      emit Prepare(satellite: node, session: session, directive: directive, notice: notice)
     }
-    when directive == Dismiss else "its tenure goes on"
+    when directive == Dismiss else "the session continues"
     liaisons := liaisons - { node }
     gained := gained + { node } & linked
     awaited := awaited - { node }
@@ -379,7 +383,7 @@ machine RemoteNodes {
   }
   ignore Planned, Directed in Dormant because "the CIB has no satellites"
 
-  on Prepared(satellite, tenure, directive, notice, call) {
-    send Direct(tenure, directive: directive, notice: notice, call: call) to { satellite } & linked
+  on Prepared(satellite, session, directive, notice, call) {
+    send Direct(session, directive: directive, notice: notice, call: call) to { satellite } & linked
   }
 }

@@ -1,17 +1,17 @@
 /// Replicates the configuration and orders requests, in the role of pacemaker-based.
 ///
-/// On a new ring, each member multicasts its revision (`Offers`). Unless all have the same, the member with the newest sends its
-/// configuration (`Hands`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
-/// there is a conflict: the member preserves the loser on disk and reports it (`KeepsAside`).
+/// On a new ring, each member multicasts its revision (`RevisionOffer`). Unless all have the same, the member with the newest sends its
+/// configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
+/// there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
 ///
-/// A request (`Ask`) is multicast as `Asked`. Every member applies it in the ring's total order, stores the result and multicasts
-/// `Applied`. The request is acknowledged (`Answer`) only when all members have confirmed it, because a node's delivery of its own
-/// message does not prove that any other node has delivered it. Changes of the configuration need quorum.
+/// A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
+/// and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
+/// delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum.
 ///
-/// Invariants, from the monitor `ChangesKept` in `promises` and from cluster/models/edits:
+/// Invariants, from the monitor `ChangesKept` in `cluster/properties` and from cluster/models/edits:
 ///
 /// - An acknowledged change is never replaced by an ancestor (`neverReverted`), and the loser of a conflict is preserved (`loserKept`).
-///   See `PairChanges` and `ClusterLostDisk` (cluster/models/combined-faults).
+///   See `PairChanges` and `ClusterLostDisk` (cluster/models/configuration-changes).
 /// - If quorums intersect, every later quorate ring has each acknowledged change (`neverMissed`). See `ClusterTornChange`.
 /// - Of two edits of the same revision at most one succeeds (`oneWinner`), none is applied twice (`appliedOnce`), and one that is
 ///   reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.
@@ -38,7 +38,7 @@ signal SaveCib(stored: Stored)
 /// To the runtime, on each new ring: make this losing configuration available to the operator.
 signal Discarded(configuration: Configuration)
 
-/// Comes before the `Answer` to an edit whose base is not the cluster's revision. The edit will never take effect.
+/// Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
 signal Stale(id: int)
 
 /// Applies a `Delta`. The list is empty if the delta was made from a different CIB.
@@ -68,7 +68,7 @@ type Pending = {
   repeated: bool = false,
   refused: bool = false
 }
-/// The contents of a member's `Offers`.
+/// The contents of a member's `RevisionOffer`.
 type Offer = { revision: Revision, served: bool }
 
 /// The CIB with the standby settings from `SetStandby` applied.
@@ -142,13 +142,13 @@ machine Replicator {
   fn revision(): Revision = loaded[0].lineage[0]
 
   on CibLoaded(stored) {
-    when stored is Some(s) else "the CIB of the command line counts"
+    when stored is Some(s) else "no CIB is stored, so the initial one applies"
     loaded := [s.current]
     discarded := s.discarded
     emit Loaded(cluster: effective(s.current))
   }
   on FirstCib(cluster) {
-    when loaded == [] else "the cluster has its own"
+    when loaded == [] else "a stored CIB was loaded"
     loaded := [
       Configuration(
         cluster: cluster,
@@ -186,23 +186,23 @@ machine Replicator {
     }
   }
   on SyncDone(ring) {
-    when ring == synced else "of an earlier ring"
+    when ring == synced else "the input is from an earlier ring"
     if config.comparesDigests {
-      emit Announce(word: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
+      emit Announce(msg: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
     }
-    emit Announce(word: Offers(ring, revision: revision(), served: served))
+    emit Announce(msg: Offers(ring, revision: revision(), served: served))
   }
 
-  on Announced(word, from) {
-    match word {
+  on Announced(msg, from) {
+    match msg {
       HasDigest(ring, digest) where ring == synced => digests[from] := digest
       Offers(ring, theirs, running) where ring == synced => {
         offers[from] := Offer(revision: theirs, served: running)
-        when replicas subset keys(offers) else "not all have made their offer"
+        when replicas subset keys(offers) else "some members have not offered their revision yet"
         if allHaveIt() {
           adopt(configuration())
         } else if self == newest() {
-          emit Announce(word: Hands(ring, configuration: configuration()))
+          emit Announce(msg: Hands(ring, configuration: configuration()))
         }
         offers := {}
       }
@@ -210,7 +210,7 @@ machine Replicator {
       KeepsAside(revisions) => conflicts[from] := revisions
       Asked(id, order, base) where phase == Accepting => apply(id, order, base, from)
       Applied(asker, id) where asker == self and id in keys(pending) => confirm(id, from)
-      _ => ignore "it is for another machine, or of an earlier ring"
+      _ => ignore "the message is for another machine, or from an earlier ring"
     }
   }
 
@@ -244,7 +244,7 @@ machine Replicator {
     }
     for one in discarded { emit Discarded(configuration: one) }
     if discarded != [] {
-      emit Announce(word: KeepsAside(revisions: [d.lineage[0] for d in discarded]))
+      emit Announce(msg: KeepsAside(revisions: [d.lineage[0] for d in discarded]))
     }
     emit Synchronized(cluster: effective(given), changed: redefined(before, given))
   }
@@ -252,7 +252,7 @@ machine Replicator {
   /// Sends the pending requests on the new ring, and starts to accept requests.
   on Serving(quorate) {
     if phase == Syncing {
-      for id, p in pending { emit Announce(word: Asked(id, order: p.order, base: p.base)) }
+      for id, p in pending { emit Announce(msg: Asked(id, order: p.order, base: p.base)) }
     }
     become Accepting
     writable := quorate
@@ -268,7 +268,7 @@ machine Replicator {
   // ---------------------------------------------------------------- requests
 
   on Ask(id, order) {
-    when id not in keys(pending) else "it is on its way"
+    when id not in keys(pending) else "the request is already pending"
     if order is Revise(_) and exists _, p in pending: p.order is Revise(_) {
       // The log holds one receipt per node, so a node can have only one edit pending.
       emit Answer(id, done: false)
@@ -276,7 +276,7 @@ machine Replicator {
     }
     pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)
     if phase == Accepting {
-      emit Announce(word: Asked(id, order: order, base: revision().epoch))
+      emit Announce(msg: Asked(id, order: order, base: revision().epoch))
     } else if isPerishable(order) {
       answer(id, false)
     }
@@ -298,8 +298,8 @@ machine Replicator {
       SetTicket(_, granted, _) where not granted => emit Obey(order, from: from)
       _ => if allowed { emit Obey(order, from: from) }
     }
-    if allowed { emit Announce(word: Applied(asker: from, id: id)) }
-    when from == self and id in keys(pending) else "it is not ours, or was withdrawn"
+    if allowed { emit Announce(msg: Applied(asker: from, id: id)) }
+    when from == self and id in keys(pending) else "the request is from another node, or was withdrawn"
     pending[id].waiting := Some(replicas)
     if revision() != before { pending[id].revision := Some(revision()) }
     if order is Revise(_) { pending[id].revision := Some(revision()) }
@@ -344,7 +344,7 @@ machine Replicator {
   /// entries of the current term. A revision of an earlier ring could still lose to a change that an intermediate ring left on one
   /// node.
   routine confirmEpoch() {
-    when revision().ring != synced and revision().epoch > 0 else "it is of this ring, or the first CIB"
+    when revision().ring != synced and revision().epoch > 0 else "the revision is from this ring, or is the initial CIB"
     let confirmed = revision() with { ring: synced }
     emit Revised(revision: confirmed, parent: revision())
     store(configuration() with { lineage: extended(configuration().lineage, confirmed) })
@@ -352,7 +352,7 @@ machine Replicator {
 
   /// Counts a member's `Applied`, and answers the request after the last one.
   routine confirm(id: int, member: Node) {
-    when pending[id].waiting != None else "of an earlier ring"
+    when pending[id].waiting != None else "the input is from an earlier ring"
     let waiting = (pending[id].waiting ?? {}) - { member }
     pending[id].waiting := Some(waiting)
     if waiting == {} { answer(id, true) }
@@ -402,7 +402,7 @@ machine Replicator {
     conflicts := {}
   }
 
-  /// Adds and removes nodes, as `nodelist` has decided.
+  /// Adds and removes nodes, as `cluster/nodelist` has decided.
   on Amend(added, removed) {
     let before = configuration()
     let now = reseated(Seating(nodes: before.cluster.cib.nodes, hosts: before.cluster.hosts), added, removed)

@@ -1,4 +1,4 @@
-/// Maintains the mapping from node ids to the CIB's nodes as `nodelist` adds and removes nodes.
+/// Maintains the mapping from node ids to the CIB's nodes as `cluster/nodelist` adds and removes nodes.
 
 use cluster/nodelist: Roster
 use policy/cib: Cib, NodeEntry
@@ -8,7 +8,7 @@ use policy/state: Options
 /// The nodes of a CIB, and the index among them of each node id.
 type Seating = { nodes: list<NodeEntry>, hosts: map<Node, int> }
 
-/// The input for `nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
+/// The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
 fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>): Roster =
   Roster(
     quorate: cib.quorate,
@@ -34,7 +34,7 @@ fn reseated(before: Seating, added: map<Node, NodeEntry>, removed: set<Node>): S
       nodes := take(nodes, at) + [entry] + drop(nodes, at)
     }
   }
-  let places = { nodes[h].name: h for h in indices(nodes) }
-  let stay = { n: places[before.nodes[h].name] for n, h in before.hosts - removed }
-  return Seating(nodes: nodes, hosts: stay + { n: places[entry.name] for n, entry in added })
+  let hostByName = { nodes[h].name: h for h in indices(nodes) }
+  let stay = { n: hostByName[before.nodes[h].name] for n, h in before.hosts - removed }
+  return Seating(nodes: nodes, hosts: stay + { n: hostByName[entry.name] for n, entry in added })
 }

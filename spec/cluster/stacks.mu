@@ -56,8 +56,8 @@ machine ControllerWords {
     /// For each sender, the fragments received so far of its current message.
     begun: map<Node, list<text>> = {}
   }
-  on Announce(word) {
-    let body = written(word)
+  on Announce(msg) {
+    let body = written(msg)
     let count = (sizeOf(body) - 1) div config.largestPart + 1
     if count == 1 {
       say(1, body)
@@ -74,7 +74,8 @@ machine ControllerWords {
 
   on Regular { begun := {} }
   on Deliver(payload, from: peer) {
-    when payload is GroupMcast(group, pid, body, _) and group == controllers else "it is not for controllers"
+    when payload is GroupMcast(group, pid, body, _) and group == controllers
+      else "the message is not for the controllers' group"
     if pid < mostParts {
       hear(body, peer)
     } else {
@@ -85,8 +86,8 @@ machine ControllerWords {
   routine assemble(body: text, index: int, count: int, peer: Node) {
     let before = if index == 0 then [] else get(begun, peer) ?? []
     begun := begun - { peer }
-    when size(before) == index and index < count else "its beginning was on another ring"
-    when sum(sizeOf(one) for one in before) < largestWord else "no CIB is so large"
+    when size(before) == index and index < count else "the first fragments were sent on another ring"
+    when sum(sizeOf(one) for one in before) < largestWord else "the message exceeds the size limit"
     if index + 1 < count {
       begun[peer] := append(before, body)
     } else {
@@ -94,7 +95,7 @@ machine ControllerWords {
     }
   }
   routine hear(body: text, peer: Node) {
-    for word in read(body) { emit Announced(word, from: peer) }
+    for msg in read(body) { emit Announced(msg, from: peer) }
   }
 }
 

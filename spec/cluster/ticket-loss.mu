@@ -1,6 +1,6 @@
 /// The reaction to a lost ticket, which has a deadline because another site will take over. A transition normally waits for all actions
 /// of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
-/// `LeaseBesideStuck` (cluster/models/combined-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
+/// `LeaseBesideStuck` (cluster/models/leases) checks this as `stops`, and `PairRevokes` checks `isVacated` as `vacantMeansStopped`.
 
 use cluster/outcomes: mayRun, ownOf
 use cluster/peers: isClean, updated
@@ -129,8 +129,8 @@ fn isIdle(work: Work, steps: map<int, Step>, t: Ticket): bool {
         }
 }
 
-/// Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A probe may
-/// find such a resource active on a node whose daemon has restarted.
+/// Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A
+/// probe may find such a resource active on a node whose daemon has restarted.
 fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
   var steps = given
   for o in oppositesIn(cib) {

@@ -7,7 +7,7 @@
 
 use totem/types: Deliver, Multicast, Regular, SyncDone
 
-/// Increment this, and the number in the group's name in `cluster-nodes`, whenever the messages or the decisions derived from them
+/// Increment this, and the number in the group's name in `cluster/stacks`, whenever the messages or the decisions derived from them
 /// change.
 const protocolVersion: int = 3
 
@@ -47,7 +47,7 @@ machine Versions {
       )
       GroupMcast(group, _, body, _) where group == versionGroup and body == "" => unable := unable + { peer }
       GroupMcast(group, _, _, _) where group == unversionedGroup => note(peer, None)
-      _ => ignore "it shows no other version"
+      _ => ignore "the message shows no other version"
     }
   }
   routine note(node: Node, version: int?) {

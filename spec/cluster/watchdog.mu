@@ -4,12 +4,13 @@
 /// nodes has answered with `HeartbeatAck`. Each heartbeat announces the node's deadline: the longest time from the last renewal to its
 /// reset.
 ///
-/// To fence a lost node, a member multicasts `AwaitsReset`. Every member waits for at least the deadline, and then multicasts `Waited`.
-/// The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities intersect, so its
-/// lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node notices the partition.
+/// To fence a lost node, a member multicasts `ResetWaitRequest`. Every member waits for at least the deadline, and then multicasts
+/// `ResetWaitDone`. The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities
+/// intersect, so its lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node
+/// notices the partition.
 ///
-/// cluster/models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
-/// rests on these assumptions, each with a model that shows the violation without it:
+/// cluster/models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and
+/// others). That rests on these assumptions, each with a model that shows the violation without it:
 ///
 /// - The device resets the machine within its timeout (`WatchdogSlowDevice`), even after the daemon has died (`WatchdogStopsOnClose`).
 /// - No other process feeds the device (`WatchdogFedByAnother`).
@@ -125,7 +126,7 @@ machine Watchdog {
     owed := { n: count + 1 for n, count in owed }
     arm asked
     if not armed(beat) { arm beat }
-    emit Announce(word: Heartbeat(ring: current, deadline: if offered then Some(deadline()) else None))
+    emit Announce(msg: Heartbeat(ring: current, deadline: if offered then Some(deadline()) else None))
   }
 
   on beat {
@@ -138,11 +139,11 @@ machine Watchdog {
   on held {
     if phase == Armed { emit WatchdogStarved(fenced: false) }
   }
-  ignore asked because "only its remaining time is of use"
+  ignore asked because "only the timer's remaining time is used"
 
-  on Announced(word, from) {
-    when word is HeartbeatAck(ring, node) and ring == current and node == self and from in keys(owed)
-      else "it is for another machine or node, or of an earlier ring"
+  on Announced(msg, from) {
+    when msg is HeartbeatAck(ring, node) and ring == current and node == self and from in keys(owed)
+      else "the message is for another machine or node, or from an earlier ring"
     owed[from] := owed[from] - 1
     when isMajority(answered(), terms) else "no majority has answered the last heartbeat"
     if left(asked) > 0s { arm held for left(asked) }
@@ -153,12 +154,12 @@ machine Watchdog {
   }
 
   on WatchdogArmed {
-    when phase == Disarmed else "it was asked for twice"
+    when phase == Disarmed else "the device is already armed"
     become Armed
     if useful() { heartbeat() } else { disarm() }
   }
   routine disarm() {
-    when phase == Armed else "it is off, or has to reset this node"
+    when phase == Armed else "the device is disarmed, or must reset this node"
     become Disarmed
     emit DisarmWatchdog
   }
@@ -172,7 +173,7 @@ machine Watchdog {
 
   /// This node is asked to fence itself, and stops feeding the device. The others then lose it, and wait as for any lost node.
   on AwaitReset(node) {
-    when node == self else "it is for the witness"
+    when node == self else "the target is another node"
     if phase == Disarmed {
       emit ResetOver(node, done: false)
     } else {
@@ -198,7 +199,7 @@ machine WatchdogWitness {
     decisive: bool = false
     /// The valid deadline of each node that has announced one.
     deadlines: map<Node, Deadline> = {}
-    /// For each node that this node is fencing, the members whose `Waited` is outstanding.
+    /// For each node that this node is fencing, the members whose `ResetWaitDone` is outstanding.
     waiting: map<Node, set<Node>> = {}
     /// The nodes in the last `SelfFencing`.
     covered: set<Node> = {}
@@ -230,26 +231,26 @@ machine WatchdogWitness {
   routine recount() {
     let able = decisive and isMajority(witnesses, rules)
     let now = { n for n, d in deadlines where fits(rules, d.after) and (n == self or able and n not in witnesses) }
-    when now != covered else "it is as it was"
+    when now != covered else "the value is unchanged"
     covered := now
     emit SelfFencing(nodes: now)
   }
 
   on AwaitReset(node) {
-    when node != self else "it is for the watchdog"
+    when node != self else "the target is this node"
     waiting[node] := witnesses
-    emit Announce(word: AwaitsReset(ring: installed, node: node, time: max(rules.timeout, deadlines[node].after)))
+    emit Announce(msg: AwaitsReset(ring: installed, node: node, time: max(rules.timeout, deadlines[node].after)))
   }
-  on wait(node) { emit Announce(word: Waited(ring: installed, node: node)) }
+  on wait(node) { emit Announce(msg: Waited(ring: installed, node: node)) }
 
-  on Announced(word, from) {
-    match word {
+  on Announced(msg, from) {
+    match msg {
       Heartbeat(ring, deadline) where ring == installed => {
         match deadline {
           Some(after) => deadlines[from] := Deadline(seq: ring.seq, after: after)
           None => deadlines := deadlines - { from }
         }
-        emit Announce(word: HeartbeatAck(ring, node: from))
+        emit Announce(msg: HeartbeatAck(ring, node: from))
       }
       // If the node was seen on a later ring, it may have disarmed its watchdog there, or restarted without one.
       Brings(_, report) => deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }

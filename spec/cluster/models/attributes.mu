@@ -22,7 +22,7 @@ fn unscored(given: Cluster): Cluster =
 
 fn one(): AttributeValue = AttributeValue(exact: "1", parsed: raised)
 
-/// What agents do with `crm_master` and `attrd_updater`.
+/// Simulates the agents' calls of `crm_master` and `attrd_updater`.
 machine AttributeCalls {
   config {
     /// The agent sets its score while it starts.
@@ -49,11 +49,11 @@ machine AttributeCalls {
   on Run(job) {
     if job.task == "promote" { emit PromotedByScore(resource: job.name) }
     if job.task == "start" and config.atStart { score(self) }
-    when job.notifies is Some(key) and key.moment == "post" else "it is no post-notification"
+    when job.notifies is Some(key) and key.moment == "post" else "the operation is not a post-notification"
     notified := true
   }
-  on Announced(word) {
-    when word is Fenced(node, done, _) and done else "it is no fencing"
+  on Announced(msg) {
+    when msg is Fenced(node, done, _) and done else "the input does not report a fenced node"
     fencedOnce := fencedOnce + { node }
   }
 }
@@ -151,7 +151,7 @@ model AttributeDampened of AttributeRules {
   expect holds, distinct 2_958
 }
 
-/// The score that a start sets aborts the transition. The instance hears of its start all the same.
+/// The score that a start sets aborts the transition. The instance must still be notified of its start.
 model ScoreNotified {
   nodes members: 1 of Attributed {
     RoomPort { room: 2, quorum: 1 },

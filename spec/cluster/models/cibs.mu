@@ -20,7 +20,7 @@ fn trialNode(name: text): NodeEntry =
     peer: None
   )
 
-/// One resource that may run anywhere, and a device that fences everybody.
+/// A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors.
 fn trial(names: list<text>, fencing: bool, watched: list<int>): Cib =
   Cib(
     now: 0,
@@ -62,7 +62,7 @@ fn sized(count: int): Cluster =
 fn withOption(given: Cluster, name: text, on: bool): Cluster =
   given with { cib: given.cib with { settings: set({ name: value("", Some(on), None) }) + given.cib.settings } }
 
-/// No resources, and so nothing to fence for: only the configuration is left to explore.
+/// A cluster without resources, in which only the configuration is left to explore.
 fn bare(count: int): Cluster = sized(count) with { cib: sized(count).cib with { resources: [] } }
 
 /// `web` as a promotable clone, which every node may promote.
@@ -81,7 +81,7 @@ fn promotable(given: Cluster, notify: bool): Cluster {
 fn ticketed(given: Cluster, loss: text): Cluster =
   given with { cib: given.cib with { constraints: [Needs(Ticket(ticket: "shop", resource: 0, role: 0, loss: loss))] } }
 
-/// With an unrelated resource whose start never ends.
+/// Adds an unrelated resource whose start never ends.
 fn withStuck(given: Cluster): Cluster =
   given with {
     cib: given.cib with { resources: append(given.cib.resources, given.cib.resources[0] with { name: "stuck" }) }
@@ -108,7 +108,7 @@ fn frozen(given: Cluster): Cluster =
     cib: given.cib with { settings: set({ "no-quorum-policy": value("freeze", None, None) }) + given.cib.settings }
   }
 
-/// A promotable clone is to have no primary.
+/// Sets the promotable clone's target role to unpromoted.
 fn unpromoted(given: Cluster): Cluster {
   var cib = given.cib
   cib.resources[0].meta := cib.resources[0].meta + set({ "target-role": value("unpromoted", None, None) })

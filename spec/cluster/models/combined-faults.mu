@@ -1,6 +1,7 @@
-/// The guarantees of `promises` on one, two (`two_node`) and three nodes, with faults and operator commands combined.
+/// Checks the guarantees of `cluster/properties` on one, two (`two_node`) and three nodes, with faults and operator commands combined.
+/// `cluster/models/configuration-changes` and `cluster/models/leases` derive further models from `ClusterGuarantees`.
 ///
-/// Rings are bounded where nodes restart: one that is always back before the fence device acts is fenced for ever.
+/// Models with restarts bound the number of rings, because a node that always returns before the fence device acts is fenced for ever.
 
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
 use cluster/models/cibs: sized, bare, promotable, ticketed, frozen, inMaintenance, withDisabled, withOption, withStuck,
@@ -25,9 +26,7 @@ model ClusterGuarantees {
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)
 }
 
-// ---------------------------------------------------------------- the configuration
-
-/// A pair splits, either half or both take a change, and they merge.
+/// A pair splits, one or both halves accept a change, and the halves merge.
 model PairChanges of ClusterGuarantees {
   nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
@@ -39,7 +38,7 @@ model PairChanges of ClusterGuarantees {
     operator Mend at room <= 1
     operator Command(wish in { Replace }) at members <= 2
   }
-  /// By the text of the CIB, whatever its revision says.
+  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
   always textKept:
     forall a, b in members:
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
@@ -62,7 +61,7 @@ model PairReturns of ClusterGuarantees {
     operator Part(alone in { 2 }) at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  /// By the text of the CIB, whatever its revision says.
+  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
   always textKept:
     forall a, b in members:
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
@@ -71,7 +70,7 @@ model PairReturns of ClusterGuarantees {
   expect holds, distinct 10_979
 }
 
-/// A change reaches only the node that took it, and the majority takes another.
+/// A change reaches only the node that submitted it, and the majority accepts another change.
 model ClusterTornChange of ClusterGuarantees {
   nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
   world {
@@ -79,7 +78,7 @@ model ClusterTornChange of ClusterGuarantees {
     operator Mend at room <= 1
     operator Command(wish in { Replace }) at { 1, 2 } <= 2
   }
-  /// By the text of the CIB, whatever its revision says.
+  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
   always textKept:
     forall a, b in members:
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
@@ -104,7 +103,7 @@ model ClusterLostDisk of ClusterGuarantees {
     operator LoseDisk(blank in { true, false }) at { 2 } <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  /// By the text of the CIB, whatever its revision says.
+  /// An acknowledged change is in every member's CIB. This compares the text, so it does not rely on revisions.
   always textKept:
     forall a, b in members:
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
@@ -130,7 +129,7 @@ model ChangeInFlight of ClusterGuarantees {
   expect holds, distinct 116
 }
 
-/// A wrong parameter is corrected. The transition that clears the failure still has the ban that it caused.
+/// A wrong parameter is corrected. The transition that clears the failure still includes the ban that the failure caused.
 model ChangeCorrects of ChangeInFlight {
   nodes members { Trials { misconfigured: true } }
   always takesEffect: 1.idle implies not 1.redefined
@@ -138,7 +137,7 @@ model ChangeCorrects of ChangeInFlight {
   expect holds, distinct 73
 }
 
-/// One change calls for a reload and for a demotion.
+/// One change requires both a reload and a demotion.
 model ChangeDemotes of ChangeInFlight {
   nodes members { Console { base: unpromoted(promotable(sized(1), false)) }, Controller { reloads: true } }
   always takesEffect: 1.idle implies not 1.redefined
@@ -146,7 +145,7 @@ model ChangeDemotes of ChangeInFlight {
   expect holds, distinct 89
 }
 
-/// A cleanup and a change of parameters, in any order, while actions are in flight.
+/// A cleanup and a change of parameters arrive in any order while actions are in flight.
 model CleanupInFlight of ChangeInFlight {
   world {
     operator Command(wish in { Redefine, Cleanup }) at members <= 3
@@ -174,7 +173,7 @@ model PairStandby of ClusterGuarantees {
 
 // ---------------------------------------------------------------- daemons and machines
 
-/// Any three faults and commands on a single node.
+/// A single node undergoes any three faults and commands.
 model SingleNode of ClusterGuarantees {
   nodes members: 1 { RoomPort { room: 2, quorum: 1 }, Controller { initial: sized(1) }, Console { base: sized(1) } }
   world {
@@ -189,7 +188,7 @@ model SingleNode of ClusterGuarantees {
   expect holds, distinct 12_233
 }
 
-/// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.
+/// A pair undergoes any two of these: a killed daemon, a power loss, a split, a failing operation and a shutdown.
 model PairFaults of ClusterGuarantees {
   nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
@@ -224,7 +223,7 @@ model PairWindow of PairFaults {
   expect holds, distinct 2_296
 }
 
-/// All daemons are killed while the resource runs on, and return in any order.
+/// All daemons are killed while the resource keeps running, and restart in any order.
 model ClusterRestartsAll of ClusterGuarantees {
   world {
     gone after Dark
@@ -253,7 +252,7 @@ model PairMaintenance of ClusterGuarantees {
   expect holds, distinct 14_810
 }
 
-/// A shutdown waits for a stop, however slow, and nobody is fenced.
+/// A shutdown waits for a stop, however slow, and no node is fenced.
 model ClusterShutdown of ClusterGuarantees {
   world {
     gone after Dark
@@ -280,7 +279,7 @@ model PairRejoins of ClusterGuarantees {
   }
 
   within rings: forall o in room: o.highest <= 6
-  /// A node that has nothing left to do has fenced the peer that ran beside it.
+  /// A node that is idle, quorate and alone has fenced any peer that was active beside it.
   always noRival:
     no a, b in members:
       a.idle
@@ -388,7 +387,7 @@ model PairOrphan of ClusterGuarantees {
   expect holds, distinct 1_828
 }
 
-/// The same while a restarted daemon waits for its peer, before it has probed anything.
+/// The resource is removed while a restarted daemon waits for its peer, before the first probe.
 model StartupOrphan of PairOrphan {
   nodes members: 1 of Controlled {
     RoomPort { room: 2, quorum: 1 },
@@ -432,9 +431,7 @@ model PairFailingNotify of ClusterGuarantees {
   expect holds, distinct 1_197
 }
 
-// ---------------------------------------------------------------- tickets within a site
-
-/// A lease that is not renewed ends, also when the node that took it is lost.
+/// A lease that is not renewed expires, even if the node that requested it is lost.
 model PairLease of ClusterGuarantees {
   nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
@@ -451,7 +448,7 @@ model PairLease of ClusterGuarantees {
   expect holds, distinct 1_315
 }
 
-/// The stop does not wait for an unrelated action.
+/// The stop after a lost ticket does not wait for an unrelated action.
 model LeaseBesideStuck of ClusterGuarantees {
   nodes members: 1 {
     RoomPort { room: 2, quorum: 1 },
@@ -466,7 +463,7 @@ model LeaseBesideStuck of ClusterGuarantees {
   expect holds, distinct 311
 }
 
-/// Nor does deadman fencing.
+/// Fencing for `loss-policy=fence` does not wait for an unrelated action either.
 model LeaseDeadman of LeaseBesideStuck {
   nodes members {
     Controller { initial: ticketed(sized(1), "fence") },
@@ -481,7 +478,7 @@ model LeaseDeadman of LeaseBesideStuck {
   expect holds, distinct 268
 }
 
-/// Nor does the probe of a daemon that has restarted and knows nothing of its resource.
+/// After a lost ticket, the probe by a restarted daemon does not wait for an unrelated action either.
 model LeaseUnprobed of LeaseBesideStuck {
   nodes members: 2 {
     RoomPort { room: 3, all: 2, unwired: { 1, 2 } },
@@ -499,7 +496,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   expect holds, distinct 10_492
 }
 
-/// A grant does not come back from disk.
+/// A grant is not restored from disk.
 model GrantAfterReboot of ClusterGuarantees {
   nodes members: 1 {
     RoomPort { room: 2, quorum: 1 },
@@ -516,7 +513,7 @@ model GrantAfterReboot of ClusterGuarantees {
   expect holds, distinct 114
 }
 
-/// A site reports that a revoked ticket is vacant only when it is, also if a stop fails or a daemon dies.
+/// A site reports a revoked ticket as vacant only when its resources have stopped, even if a stop fails or a daemon dies.
 model PairRevokes of ClusterGuarantees {
   nodes members: 2 of Controlled {
     RoomPort { room: 3, quorum: 1, all: 2 },

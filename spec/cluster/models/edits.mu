@@ -1,4 +1,4 @@
-/// Edits with a version check, by several writers and across rings. Only replication runs, so that more faults fit in.
+/// Compare-and-swap edits by several writers, across membership changes. Only replication runs, which keeps the state space small.
 
 use votequorum/votequorum: QuorumChanged
 use cluster/properties: ChangesKept
@@ -13,7 +13,7 @@ signal Write
 
 type Verdict = Open | Written | Outdated | Unconfirmed
 
-/// Edits the revision that its node has stored, once. It also stands in for the controller.
+/// Submits one edit of the revision that its node has stored. It also stands in for the controller.
 machine Writer {
   config {
     count: int
@@ -21,7 +21,7 @@ machine Writer {
   state {
     hasQuorum: bool = false
     read: list<Revision> = []
-    /// Who made the edits of the stored configuration.
+    /// The nodes that made the edits of the stored configuration.
     authors: list<Node> = []
     baseEpoch: int? = None
     verdict: Verdict = Open

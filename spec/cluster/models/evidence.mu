@@ -1,4 +1,5 @@
-/// The guarantees of `promises`, as far as traces show them. Nobody watches the machines there: agents' results are the evidence.
+/// Checks the guarantees of `cluster/properties` on recorded traces. A trace does not show the machines' real state, so these monitors
+/// infer it from the agents' results.
 
 use totem/types: Regular
 use cluster/properties: Activity, Role, activated, deactivated, withinLimit
@@ -8,7 +9,7 @@ use cluster/controller: Announced, Finished, FirstCib, Obey, Planned, Released
 use cluster/fencer: Shoot, FencingOver
 use cluster/remote-executor: RemoteStarted
 
-/// Resources that do not require fencing are meant to start before it.
+/// How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
 fn limitsIn(work: Work): map<Role, int> {
   var limits: map<Role, int> = {}
   for r in indices(work.resources) {
@@ -24,12 +25,12 @@ fn limitsIn(work: Work): map<Role, int> {
   return limits
 }
 
-/// A resource is active until its agent says otherwise or its node is fenced, also when the daemon has ended.
+/// A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
 monitor RecordedActivity {
   state {
     active: Activity = {}
     limits: map<Node, map<Role, int>> = {}
-    /// For satellites, which compute no transition.
+    /// The most recent limits of any member. They apply to satellites, which compute no transition.
     latest: map<Role, int> = {}
     fences: bool = true
   }
@@ -41,7 +42,7 @@ monitor RecordedActivity {
     fences := transition.work.options.startupFencing
   }
   on Finished(job, ending) at node {
-    when ending.status == 0 and job.task != "notify" else "it shows nothing"
+    when ending.status == 0 and job.task != "notify" else "the result shows nothing about the resource's state"
     let started = Role(resource: job.name, promoted: false)
     let primary = started with { promoted: true }
     let role = if job.task == "promote" or ending.code == 8 then primary else started
@@ -50,7 +51,8 @@ monitor RecordedActivity {
     } else if ending.code in { 0, 8 } {
       active := activated(deactivated(active, { primary }, node), role, node)
       let most = get(limits, node) ?? latest
-      when job.task in { "start", "promote" } and role in keys(most) else "the cluster has only found it"
+      when job.task in { "start", "promote" } and role in keys(most)
+        else "the resource was only found active, or has no limit"
       assert once: withinLimit(active, role, most[role])
     }
   }
@@ -58,15 +60,15 @@ monitor RecordedActivity {
     if done and action != "on" { clear(target) }
   }
   /// The fencer's own trace may be missing.
-  on Announced(word) at node {
-    when word is Fenced(target, done, _) and done else "it is no fencing"
+  on Announced(msg) at node {
+    when msg is Fenced(target, done, _) and done else "the input does not report a fenced node"
     clear(target)
   }
   on Obey(order) at node {
-    when order is ConfirmFenced(target) else "it is no fencing"
+    when order is ConfirmFenced(target) else "the input does not report a fenced node"
     clear(target)
   }
-  /// Without fencing nothing shows whether the machine went down with its daemon.
+  /// Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
   on crash at node {
     if not fences { clear(node) }
   }
@@ -76,7 +78,7 @@ monitor RecordedActivity {
 monitor RecordedFencing {
   state {
     targets: set<Node> = {}
-    /// By whom they count as fenced, while the same daemon runs on.
+    /// The nodes that count as fenced although their daemon has not restarted, each with its fencer.
     survivors: map<Node, Node> = {}
     isolates: bool = false
   }

@@ -1,4 +1,4 @@
-/// The fencing history of three nodes, with room for one success and one failure.
+/// The fencing history of three nodes, limited to one success and one failure.
 
 use totem/types: Regular, SyncDone
 use cluster/controller: Announce, Announced
@@ -7,7 +7,7 @@ use cluster/fence-scheduler: FencingFailed
 use cluster/fencer: FencingOver
 use cluster/models/watchdog: CastWord, GotWord
 
-/// A fencing by this node ends.
+/// An attempt of this node to fence ends, with success or failure.
 signal Conclude(done: bool)
 
 machine Chronicler {
@@ -18,8 +18,8 @@ machine Chronicler {
     view := members
     emit SyncDone(ring)
   }
-  on Announce(word) { emit CastWord(payload: word) }
-  on GotWord(payload, from) { emit Announced(word: payload, from: from) }
+  on Announce(msg) { emit CastWord(payload: msg) }
+  on GotWord(payload, from) { emit Announced(msg: payload, from: from) }
   on Conclude(done) {
     if done {
       emit FencingOver(node: 1, action: "reboot", done: true, succeeded: {})

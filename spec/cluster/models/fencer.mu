@@ -1,4 +1,5 @@
-/// The fencer of node 1, and node 2, which leaves and returns. Level 1 is its management board, level 2 its two power supplies.
+/// Node 1 fences node 2, which leaves and rejoins the ring. Level 1 is the target's management board, and level 2 its two power
+/// supplies.
 
 use totem/types: Ring, Regular
 use cluster/properties: FencedIsOff, PoweredOff, PoweredOn
@@ -6,17 +7,17 @@ use cluster/fence-levels: Level, Topology
 use cluster/models/world: working
 use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, Survey, Surveyed, Shoot, Shot
 
-/// Choices of the world: the node leaves the ring or is back; the call that is under way fails.
+/// Environment inputs. `Flap`: the target leaves the ring or rejoins it. `Refuse`: the device call in progress fails.
 signal Flap
 signal Refuse
 
 machine Switches {
   state {
     away: bool = false
-    /// It has been without power since it was last on the ring.
+    /// The target has lost its power since it was last on the ring.
     dead: bool = false
     off: set<text> = {}
-    /// The device that was called last, and whether it did what it was told.
+    /// The device that was called last. `worked` records whether that call succeeds.
     called: text = ""
     worked: bool = false
     believed: bool = false
@@ -118,7 +119,7 @@ machine Supplies {
   }
 }
 
-/// Choices of the world: this fencer gets its turn; a new ring that includes the target makes its attempt void.
+/// Environment inputs. `TakeTurn`: this fencer gets its turn. `Merge`: a new ring that includes the target makes its attempt void.
 signal TakeTurn
 signal Merge
 
@@ -154,7 +155,7 @@ model FencersOverlap {
   expect holds, distinct 2_485
 }
 
-/// Shows why `promises` assumes that at most two attempts overlap. A call in flight cannot be recalled, so an `on` of the second
+/// Shows why `cluster/properties` assumes that at most two attempts overlap. A call in flight cannot be recalled, so an `on` of the second
 /// attempt can defeat a third, after the first has restored the other supply.
 model FencersOverlapThrice of FencersOverlap {
   world {

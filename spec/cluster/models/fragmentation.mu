@@ -1,10 +1,10 @@
-/// Words that go over the ring in parts, while rings are abandoned halfway.
+/// Fragmented controller messages, with interrupted membership changes.
 
 use totem/types: Deliver, Multicast, Regular, Ring
 use cluster/controller: Announce, Announced, Place
 use cluster/stacks: ControllerWords
 
-/// Says one word on each ring. Both of its parts name the ring.
+/// Multicasts one message on each ring. Both of its fragments contain the ring id, so a mixture of two messages is detected.
 machine Announcer {
   state {
     current: Ring? = None
@@ -17,10 +17,10 @@ machine Announcer {
     current := Some(ring)
     together := members
     heard := {}
-    emit Announce(word: Expired(ring, ticket: "", place: Place(ring: ring, index: 0)))
+    emit Announce(msg: Expired(ring, ticket: "", place: Place(ring: ring, index: 0)))
   }
-  on Announced(word, from) {
-    match word {
+  on Announced(msg, from) {
+    match msg {
       Expired(ring, _, place) where place.ring == ring => if Some(ring) == current {
         heard := heard + { from }
       }

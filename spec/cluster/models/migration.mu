@@ -16,7 +16,7 @@ message GuestResult(job: Job, code: int)
 fn migrating(given: Cluster): Cluster =
   given with { cib: given.cib with { resourceDefaults: set({ "allow-migrate": value("true", Some(true), None) }) } }
 
-/// Where the guest really runs. After `Fail`, a half of a migration does its work and reports a failure.
+/// Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure.
 machine Hypervisors {
   state {
     guests: set<Node> = {}
@@ -105,7 +105,7 @@ model Migration {
   expect holds, distinct 109
 }
 
-/// The source is cut off at any point, and goes on until it is fenced.
+/// The source is cut off at any point, and continues until it is fenced.
 model MigrationSourceLost of Migration {
   world {
     gone after Dark

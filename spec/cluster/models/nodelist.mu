@@ -12,14 +12,14 @@ use cluster/replication: CibStore, Replicator
 use cluster/fence-scheduler: FenceScheduler
 use cluster/models/cibs: trial, trialNode
 
-/// Views have no numbers, and controllers need those of rings: members agree on one first.
-type Carried = Highest(seq: int) | Word(word: CibWord)
+/// The payload of a multicast. Abstract views have no sequence numbers, which controllers need, so the members first agree on one.
+type Carried = Highest(seq: int) | Word(msg as "word": CibWord)
 signal View(ring: Ring, members: set<Node>)
 signal Multicast(payload: Carried)
 signal Deliver(payload: Carried, from: Node)
 
-/// The file of this node is reloaded: with node 3, without it, without it and with a higher version, without any nodelist; or
-/// without node 3 and with a mistake.
+/// The new contents of a reloaded file. `With` and `Without`: it lists node 3, or does not. `Newer`: it lacks node 3 and has a higher
+/// version. `Blank`: it has no nodelist. `Broken`: it lacks node 3 and has an error, so the reload fails.
 type Edit = With | Without | Newer | Blank | Broken
 signal Edited(edit: Edit)
 
@@ -27,7 +27,7 @@ const everybody: set<Node> = { 1, 2, 3, 4, 5 }
 const original: Listing = Listing(dynamic: true, version: 0, ids: everybody)
 const static: Listing = original with { dynamic: false }
 
-/// All that is around the two machines. Agents are quick, and fencing takes its time.
+/// Simulates the ring, the agents and the fencer. Agents answer at once, and fencing takes time.
 machine Surroundings {
   config {
     file: Listing = original
@@ -49,14 +49,14 @@ machine Surroundings {
     cancel fences
     emit Multicast(payload: Highest(seq: highest))
   }
-  on Announce(word) { emit Multicast(payload: Word(word)) }
+  on Announce(msg) { emit Multicast(payload: Word(msg)) }
   on Deliver(payload, from) {
     match payload {
-      Word(word) => emit Announced(word, from: from)
+      Word(msg) => emit Announced(msg, from: from)
       Highest(seq) => {
         highest := max(highest, seq + 1)
         silent := silent - { from }
-        when silent == {} else "not all have said it"
+        when silent == {} else "some members have not proposed a number yet"
         let ring = Ring(rep: min(view), seq: highest)
         emit Regular(ring, members: view)
         emit QuorumChanged(quorate: size(view) >= 2, members: view, total: size(view), quorum: 2, expected: 3)
@@ -84,7 +84,7 @@ machine Surroundings {
 
 stack ListedNode = Surroundings, Nodelist, CibStore, Replicator, FenceScheduler, Controller, Executor
 
-/// It keeps its own account of files, rings and fencing.
+/// Checks each amendment against an independent record of files, rings and fencing.
 monitor NodelistLaws {
   state {
     files: map<Node, Listing> = {}
@@ -92,7 +92,7 @@ monitor NodelistLaws {
     /// Nodes on which a reload has delisted node 3.
     edges: set<Node> = {}
     unfenced: set<Node> = {}
-    /// Nodes that have had a new ring or another file since they last spoke.
+    /// Nodes that have had a new ring or a changed file since their last snapshot.
     prompted: set<Node> = {}
     removals: bool = false
   }
@@ -117,26 +117,26 @@ monitor NodelistLaws {
     edges := edges - { node }
   }
   on ShareNodelist at node {
-    // NL6, NL7
+    // NL6, NL7: a node multicasts a snapshot only after a new ring or a successful reload that changed its file.
     assert onlyOnChange: node in prompted
     prompted := prompted - { node }
   }
   on Amend(added, removed) at node {
-    // NL1, and of NL5 that a removed node needs to be listed and to join anew
+    // NL1, NL5: an added node is listed and is a member of the ring, even if it has been in the CIB before.
     assert listedAndSeen:
       forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids
-    // NL2
+    // NL2: a node is removed only after a reload has delisted it, and only if no file of the newest version lists it.
     assert onlyByDelisting:
       removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }
-    // NL3
+    // NL3: a removed node is offline and has been fenced.
     assert offlineAndClean: not removed meets rings[node] + unfenced
-    // NL9
+    // NL9: only a quorate ring changes the CIB.
     assert needsQuorum: size(rings[node]) >= 2
     removals := removals or removed != {}
   }
 }
 
-/// NL10
+/// NL10: without `dynamic: 1`, the machine has no effect.
 monitor Silence {
   on ShareNodelist at node { assert sharesNothing: false }
   on Amend at node { assert amendsNothing: false }
@@ -156,20 +156,20 @@ model NodelistRules {
     views View, Multicast, Deliver
   }
   monitors NodelistLaws
-  /// NL4, and NL1 for a node that is only listed
+  /// NL1, NL4: a node that never starts is neither added nor removed.
   always unseenAsTheyWere: forall n in alive: keys(n.replica.cluster.hosts) - { 3 } == { 1, 2, 4 }
-  /// NL5
+  /// NL5: a removed node leaves no entry in the CIB and no delisting.
   always purged:
     forall n in alive:
       3 not in keys(n.replica.cluster.hosts)
         implies (no e in n.replica.cluster.cib.nodes: e.name == "c")
           and (not n.Controller.quorate or 3 not in n.delisted)
-  /// NL8
+  /// NL8: all members of a ring make the same decision.
   always decideAlike: forall a, b in alive: a.Controller.ring == b.Controller.ring implies a.replica == b.replica
   always seated: forall n in alive: n.replica.cluster.cib.nodes[n.replica.cluster.hosts[4]].name == "d"
 }
 
-/// Any two reloads, while node 3 is cut off and found again.
+/// Any two reloads occur while node 3 is cut off and rejoins.
 model NodelistEdits of NodelistRules {
   world {
     schedule {

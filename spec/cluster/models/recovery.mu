@@ -1,4 +1,4 @@
-/// What agents are told of recoveries: a group of `base` and `service`, which needs it, under the real controller and policy engine.
+/// Recovery hints under the real controller and scheduler, for a group of `base` and `service`, which depends on `base`.
 
 use policy/cib: ResourceEntry
 use policy/values: Value
@@ -10,7 +10,8 @@ use cluster/replication: CibStore, Replicator
 use cluster/models/cibs: trial, set, value
 use cluster/models/world: RoomPort, Rooms, Gone
 
-/// Choices of the world: `base` dies; its next start fails; its failures are cleaned up; this node goes to standby.
+/// Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
+/// `StepBack`: this node goes into standby.
 signal BaseDies
 signal BaseBreaks
 signal Forgive
@@ -18,7 +19,7 @@ signal StepBack
 
 const threshold: int = 3
 
-/// Agents that remember what their last stop told them.
+/// Agents that remember the hint of their last stop.
 machine GroupAgents {
   config {
     // Resources whose agents ask for settling stops.
@@ -27,7 +28,7 @@ machine GroupAgents {
   state {
     active: set<text> = {}
     told: map<text, Notice> = {}
-    /// They were told of a start here, and have heard nothing since.
+    /// Resources whose last hint announced a local start that has not been attempted yet.
     expecting: set<text> = {}
     broken: bool = false
     deaths: int = 0
@@ -37,7 +38,7 @@ machine GroupAgents {
   on Run(job, notice) {
     if job.task == "start" { expecting := expecting - { job.name } }
     match notice {
-      None => ignore "it is no stop"
+      None => ignore "the operation is not a stop"
       Some(n) => {
         told[job.name] := n
         expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }
@@ -74,25 +75,25 @@ stack GroupNode = RoomPort, CibStore, Replicator, Controller, Executor, GroupAge
 
 monitor Announcements {
   state {
-    /// Where an agent that asks for settling stops may get one.
+    /// The nodes on which an agent has asked for a settling stop and may still get one.
     owed: set<Node> = {}
   }
   on Settles at node { owed := owed + { node } }
   on Run(job, notice) at node {
-    // R3
+    // R3: the number of recoveries left is between 0 and the migration threshold.
     assert withinThreshold: match notice {
       Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold
       None => true
     }
-    // R4
+    // R4: every stop has a hint, and no other operation has one.
     assert onStopsOnly: (notice != None) == (job.task in { "stop", "settle" })
-    // R5: no other agent gets a call more, and this one gets one for each time that it was let down.
+    // R5: only an agent that asked for it gets a settling stop, and only one for each abandoned restart.
     assert onlyIfAsked: job.task != "settle" or job.name == "service" and node in owed
     if job.name == "service" and job.task in { "settle", "start" } { owed := owed - { node } }
   }
-  on Announce(word) at node {
-    // R5: the CIB does not hear of it, so it decides nothing.
-    assert changesNothing: match word {
+  on Announce(msg) at node {
+    // R5: a settling stop is not recorded in the CIB, so it cannot affect the scheduler.
+    assert changesNothing: match msg {
       Ran(job, _) => job.task != "settle"
       _ => true
     }
@@ -111,7 +112,7 @@ fn grouped(): Cluster {
   return Cluster(source: "", cib: cib with { resources: resources }, hosts: { 1: 0, 2: 1 })
 }
 
-/// `base` dies until its node is ruled out. `service` never fails, and is told the same as `base`.
+/// `base` dies until it reaches its migration threshold. `service` never fails, and gets the same hints as `base`.
 model RecoveryCounts {
   nodes members: 2 of GroupNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: grouped() } }
   nodes room: 1 of Rooms
@@ -152,10 +153,10 @@ model RecoverySettles {
   begins runs: "service" in 1.active and forall n in members: n.steps == {}
   fair weak deliver
   fair strong timers
-  /// R1: at quiescence it does not wait for a start.
+  /// R1: when the cluster is idle, the agent is not waiting for an announced start.
   always notLeftWaiting:
     forall n in members: n.steps == {} and not n.stale and n.running == {} implies "service" not in n.expecting
-  /// R2: an announced start is attempted or withdrawn.
+  /// R2: an announced start is eventually attempted or withdrawn.
   leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
   /// Once the group is banned from the node, the agent is notified, unless an operator makes the node eligible again.
   leadsTo hearsOfGivingUp:
@@ -165,7 +166,8 @@ model RecoverySettles {
   expect holds, distinct 26_904
 }
 
-/// Without settling stops: `service` is stopped for a restart, the start of `base` fails, and no action is left to tell it.
+/// Shows the gap without settling stops: `service` is stopped for a restart, the start of `base` fails, and no later action informs the
+/// agent of `service`.
 model RecoveryHole of RecoverySettles {
   nodes members: 2 of GroupNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: grouped() } }
   nodes room: 1 of Rooms

@@ -13,7 +13,7 @@ monitor DeviceSuccess {
   on Shot(done) at node { reported := reported or done }
 }
 
-/// It reconnects while the device is at work, and is then switched off. The repeat of its fencing has no grace period.
+/// The satellite reconnects during the device call, and is then switched off. Its repeated fencing has no grace period.
 model RemoteFencedAgain of RemoteRules {
   nodes members { RoomPort { slow: true } }
   world {

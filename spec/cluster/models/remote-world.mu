@@ -1,5 +1,5 @@
-/// The controller's world with one satellite. Adoption is reduced to what `satellite` guarantees: the first member of a quorate ring
-/// connects, and the satellite takes no bond of an earlier ring than the last.
+/// The controller's environment with one satellite. Adoption is reduced to the guarantees of `satellite/satellite`: the first member of
+/// a quorate ring connects, and the satellite refuses a parent from an earlier ring than that of its last parent.
 
 use totem/types: Ring, Regular
 use votequorum/votequorum: QuorumChanged
@@ -45,7 +45,7 @@ message Opened(ring: Ring)
 message Listening
 message Closed
 
-/// Faults at the satellite: its connection breaks; the same, and it stays out of reach; it is back in reach.
+/// Faults at the satellite. `Snap`: its connection breaks. `Isolate`: it also stays unreachable. `Reconnect`: it is reachable again.
 signal Snap
 signal Isolate
 signal Reconnect
@@ -60,7 +60,7 @@ machine Adopter {
   on QuorumChanged(quorate, members) {
     chosen := quorate and self == min(members)
     if chosen and not open { send Knock(ring: formed) to outpost }
-    when open and not chosen else "it keeps what it has"
+    when open and not chosen else "the connection need not be closed"
     send Closed to outpost
     close()
   }
@@ -80,8 +80,8 @@ machine Adopter {
     if open { emit Unlinked(satellite: outpost) }
     open := false
   }
-  on Prepare(satellite, tenure, directive, notice) {
-    emit Prepared(satellite, tenure: tenure, directive: directive, notice: notice, call: "")
+  on Prepare(satellite, session, directive, notice) {
+    emit Prepared(satellite, session: session, directive: directive, notice: notice, call: "")
   }
 }
 
@@ -105,7 +105,8 @@ machine Outpost {
     send Listening to config.members
   }
   on Knock(ring) from peer {
-    when welcomed and not isolated and ring.seq >= latest else "it is not reached, or has a later bond"
+    when welcomed and not isolated and ring.seq >= latest
+      else "the satellite is unreachable, or has had a parent from a later ring"
     latest := ring.seq
     parent := Some(peer)
     send Opened(ring) to peer
@@ -114,7 +115,7 @@ machine Outpost {
   on Closed from peer { detach(peer) }
   on Gone(peer) { detach(peer) }
   routine detach(peer: Node) {
-    when parent == Some(peer) else "an earlier parent"
+    when parent == Some(peer) else "the peer is not the current parent"
     parent := None
     emit Detached
   }
@@ -137,7 +138,7 @@ machine Outpost {
   on Kill { end() }
   on Released { end() }
   routine end() {
-    when welcomed else "for an earlier incarnation"
+    when welcomed else "the input is for an earlier incarnation"
     emit Dark
   }
 }
@@ -146,7 +147,7 @@ stack Adopting = RoomPort, Adopter, FragileDisk, Replicator, Leases, FenceSchedu
   Executor, Trials, Console
 stack Outposts = Outpost, RemoteExecutor, Executor, Trials
 
-/// What has happened to the satellite and its resource.
+/// Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.
 monitor OnSatellite {
   state {
     running: bool = false

@@ -35,7 +35,7 @@ model RemoteRules {
     ActiveOnce.active != {} and forall m in members: m.up and m.Controller.quorate implies m.Controller.idle
 }
 
-/// Its parent dies, or is cut off and fenced.
+/// The satellite's parent dies, or is cut off and fenced.
 model RemoteOrphaned of RemoteRules {
   nodes members: 3 { Controller { initial: withSatellite(3) }, Console { base: withSatellite(3) } }
   world {
@@ -49,7 +49,7 @@ model RemoteOrphaned of RemoteRules {
   expect holds, distinct 2_996
 }
 
-/// It is out of reach, and may come back at any time.
+/// The satellite becomes unreachable, and may return at any time.
 model RemoteLoss of RemoteRules {
   world {
     gone after Dark
@@ -60,7 +60,7 @@ model RemoteLoss of RemoteRules {
   expect holds, distinct 29_145
 }
 
-/// It is out of reach when a member dies, whose resource is banned from it.
+/// The satellite is unreachable when a member dies. That member's resource is banned from the satellite.
 model RemoteUnrelated of RemoteRules {
   nodes members: 3 { Controller { initial: besideSatellite(3) }, Console { base: besideSatellite(3) } }
   world {
@@ -77,7 +77,7 @@ model RemoteUnrelated of RemoteRules {
   expect holds, distinct 43_276
 }
 
-/// Its connection breaks while new parameters restart the resource.
+/// The satellite's connection breaks while a change of parameters restarts the resource.
 model RemoteInFlight of RemoteRules {
   world {
     operator Command(wish in { Redefine }) at 3 <= 1
@@ -88,7 +88,7 @@ model RemoteInFlight of RemoteRules {
   expect holds, distinct 4_910
 }
 
-/// It shuts down.
+/// The satellite shuts down cleanly.
 model RemoteLeaves of RemoteRules {
   world {
     gone after Dark
@@ -99,7 +99,7 @@ model RemoteLeaves of RemoteRules {
   expect holds, distinct 224
 }
 
-/// It is fenced and boots, possibly before the device has answered.
+/// The satellite is fenced and boots, possibly before the device has answered.
 model RemoteReturns of RemoteRules {
   nodes members { RoomPort { slow: true } }
   world {
@@ -112,7 +112,7 @@ model RemoteReturns of RemoteRules {
   expect holds, distinct 2_971
 }
 
-/// Its daemon is killed and restarts.
+/// The satellite's daemon is killed and restarts.
 model RemoteRestarts of RemoteRules {
   world {
     gone after Dark

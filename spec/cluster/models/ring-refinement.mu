@@ -1,4 +1,4 @@
-/// The abstract ring under the controller's models (`Room`), against EVS and votequorum on two nodes.
+/// Checks that EVS and votequorum on two nodes refine `Room`, the abstract ring of the controller's models.
 
 use totem/types: Ring, Regular, SyncDone
 use totem/evs: Evs
@@ -11,28 +11,29 @@ use cluster/models/world: RoomPort, Rooms, Gone, Part, Tear, Mend
 
 signal Utter
 
-/// A ring as the controller's side sees it: its members, its quorum, and whose words were delivered on it, in order.
+/// A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
 type Seen = { members: set<Node>, quorate: bool, heard: list<Node> }
 
-/// In the place of the controller, above either ring.
+/// Stands in for the controller, above the abstract or the real ring.
 machine Onlooker {
   state {
     ring: Ring = Ring(rep: self, seq: 0)
-    /// As of the last signal.
+    /// The ring as of the last signal.
     latest: Seen = Seen(members: {}, quorate: false, heard: [])
     /// The same, but a new ring shows only once it is synchronised.
     synced: Seen = Seen(members: {}, quorate: false, heard: [])
     syncing: bool = false
     uttered: bool = false
-    /// A word was delivered on a later ring than it was said on.
+    /// A message was delivered on a later ring than the one on which it was sent.
     carried: bool = false
     /// The latest ring has the members of the one before.
     repeated: bool = false
   }
   on Utter {
-    when not uttered and not syncing and size(synced.members) == 2 else "one word, on a synchronised ring of both"
+    when not uttered and not syncing and size(synced.members) == 2
+      else "each node sends one message, on a synchronised ring of both"
     uttered := true
-    emit Announce(word: GoesOn(ring))
+    emit Announce(msg: GoesOn(ring))
   }
   on Regular(members) {
     syncing := true
@@ -40,8 +41,8 @@ machine Onlooker {
     latest := latest with { members: members, heard: [] }
   }
   on QuorumChanged(quorate) { see(latest with { quorate: quorate }) }
-  on Announced(word, from) {
-    if word == GoesOn(ring) and not syncing {
+  on Announced(msg, from) {
+    if msg == GoesOn(ring) and not syncing {
       see(latest with { heard: append(latest.heard, from) })
     } else {
       carried := true
@@ -81,9 +82,10 @@ model RoomOfTwo of RoomBoots {
   begins formed: forall n in members: whole(n)
 }
 
-// ---------------------------------------------------------------- what it covers
+// ---------------------------------------------------------------- behaviour that the abstract ring covers
 
-/// From a synchronised ring of both nodes on: synchronised rings, their quorum, and the words that stay on their ring.
+/// Starts from a synchronised ring of both nodes. The refinement covers synchronised rings, their quorum, and the messages that are
+/// delivered on the ring on which they were sent.
 model TotemOfTwo {
   nodes members: 2 of OnTotem {
     Evs { peers: members, seqnoUnchanged: 6, missCount: 1 },
@@ -126,7 +128,7 @@ model TotemSplits of TotemOfTwo {
   sometimes apart: forall n in members: n.synced.members == { n.id }
   expect holds, distinct 36_385
 }
-/// A word is under way when the network splits.
+/// A message is in flight when the network splits.
 model TotemTears of TotemOfTwo {
   world {
     operator Utter at members <= 1
@@ -146,7 +148,7 @@ model TotemMerges of TotemOfTwo {
     }
   }
   within hops: forall n in members: n.myHop <= 18
-  /// It heals before anybody has noticed, or once each has a ring of its own.
+  /// The network heals before any node has noticed the split, or after each has formed its own ring.
   within late:
     not healed
       or (forall n in members: n.Evs.phase == Operational and n.Evs.ring.seq == 9)
@@ -155,7 +157,7 @@ model TotemMerges of TotemOfTwo {
   expect holds, distinct 113_981
 }
 
-// ---------------------------------------------------------------- what it leaves out
+// ---------------------------------------------------------------- behaviour that the abstract ring omits
 
 /// Until a new ring is synchronised, a node has its members with the quorum of the old one. `Room` changes both at once.
 model TotemSynchronises of TotemOfTwo {
@@ -163,7 +165,7 @@ model TotemSynchronises of TotemOfTwo {
   refines room: RoomOfTwo { 1.latest as 1.latest, 2.latest as 2.latest }
   expect violated room in 11 steps
 }
-/// A word that still waits for the token is delivered on the next ring. `Room` drops it.
+/// A message that still waits for the token is delivered on the next ring. `Room` drops it.
 model TotemCarries of TotemCrashes {
   refines room: RoomOfTwo { 1.carried as 1.carried, 2.carried as 2.carried }
   expect violated room in 18 steps

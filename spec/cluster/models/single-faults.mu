@@ -1,4 +1,4 @@
-/// The controller and the policy engine on three nodes, with one kind of fault at a time.
+/// The controller and the scheduler on three nodes, with one kind of fault at a time.
 
 use cluster/properties: ActiveOnce, FencedIsOff
 use cluster/progress: indexOf
@@ -20,7 +20,7 @@ model ClusterRules {
       n.Trials.active
         and n.steps == {}
         and forall m in members: m.up and m.Controller.phase == Acting and m.replica == n.replica
-  /// All who are at one place have the same CIB.
+  /// Members at the same point of the total order have the same replica.
   always agreed:
     forall a, b in members:
       a.Controller.phase == Acting
@@ -32,13 +32,13 @@ model ClusterRules {
   sometimes moves: exists n in members: n.id != 1 and n.Trials.active
 }
 
-/// One of them dies.
+/// One node crashes.
 model ClusterCrash of ClusterRules {
   world { crashes <= 1 }
   expect holds, distinct 100
 }
 
-/// One is cut off: the others fence it.
+/// One node is cut off, and the others fence it.
 model ClusterPart of ClusterRules {
   world {
     gone after Dark
@@ -47,7 +47,7 @@ model ClusterPart of ClusterRules {
   expect holds, distinct 533
 }
 
-/// It comes back before the others have fenced it, or while they do.
+/// The partition heals before or while the others fence the node.
 model ClusterMend of ClusterPart {
   world {
     operator Part(alone in { 1 }) at room <= 1
@@ -56,7 +56,7 @@ model ClusterMend of ClusterPart {
   expect holds, distinct 3_453
 }
 
-/// It starts anew after it was fenced.
+/// The node restarts after it was fenced.
 model ClusterReturn of ClusterPart {
   world {
     restarts
@@ -69,13 +69,13 @@ model ClusterReturn of ClusterPart {
   expect holds, distinct 1_030
 }
 
-/// It is back before the device has said that it was fenced.
+/// The node rejoins before the device has reported that it was fenced.
 model ClusterReturnsFirst of ClusterReturn {
   nodes members { RoomPort { slow: true } }
   expect holds, distinct 1_128
 }
 
-/// The resource dies by itself, and is found out.
+/// The resource dies, and a monitor detects the failure.
 model ClusterFails of ClusterRules {
   nodes members { Controller { initial: cluster(true, [1_000, 2_000]) } }
   world {
@@ -85,7 +85,7 @@ model ClusterFails of ClusterRules {
   expect holds, distinct 136
 }
 
-/// One is cut off while its resource is watched, in two ways: a stop does not wait for what may hang.
+/// A node is cut off while its resource has two recurring monitors. A stop does not wait for a monitor, which may hang.
 model ClusterWatched of ClusterPart {
   nodes members { Controller { initial: cluster(true, [1_000, 2_000]) } }
   world {
@@ -94,7 +94,7 @@ model ClusterWatched of ClusterPart {
   expect holds, distinct 715
 }
 
-/// A stop fails, or a start: its node is fenced, or another one runs it.
+/// A stop fails and its node is fenced, or a start fails and another node runs the resource.
 model ClusterFailing of ClusterRules {
   world {
     gone after Dark
@@ -104,7 +104,7 @@ model ClusterFailing of ClusterRules {
   expect holds, distinct 770
 }
 
-/// A grant that was acknowledged reaches every later quorate ring, also where nobody is fenced.
+/// An acknowledged grant reaches every later quorate ring, even without fencing.
 model ClusterOrders {
   nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(false, []) } }
   nodes room: 1 of Rooms
@@ -131,7 +131,7 @@ model ClusterOrders {
   expect holds, distinct 311_184
 }
 
-/// Who was away when the CIB changed hears of a failed start before it has that CIB.
+/// A member that missed a change of the CIB receives the result of a failed start before it has the new CIB.
 model ClusterCatchesUp {
   nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(false, []) } }
   nodes room: 1 of Rooms
@@ -148,7 +148,7 @@ model ClusterCatchesUp {
       n.Trials.active
         and n.steps == {}
         and forall m in members: m.up and m.Controller.phase == Acting and m.replica == n.replica
-  /// The CIB changes while they are apart, and nothing matters any more once all have it.
+  /// The CIB changes during the partition, and the search ends once all members have it.
   within apart:
     no n in members:
       n.replica.place.ring.seq == 6 and n.replica.place.index > 1
@@ -165,14 +165,14 @@ model ClusterCatchesUp {
   expect holds, distinct 33_852
 }
 
-/// Whatever happened, in the end the resource runs.
+/// Liveness: the resource eventually runs again.
 model ClusterRegains of ClusterReturn {
   fair weak deliver, timers, restarts
   always eventually serves: exists n in members: n.up and n.Trials.active
   expect holds, distinct 1_030
 }
 
-/// Without fencing a node that is cut off still runs what another one starts.
+/// Without fencing, a node that is cut off still runs the resource when another node starts it.
 model ClusterUnfenced of ClusterPart {
   nodes members { Controller { initial: cluster(false, []) } }
   world {

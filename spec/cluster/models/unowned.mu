@@ -1,4 +1,4 @@
-/// A site in which `web` needs the ticket `shop`, and `replica` its absence.
+/// A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it.
 
 use cluster/controller: Cluster, Controller, Run, Ended
 use cluster/executor: Executor
@@ -41,7 +41,7 @@ machine TwoAgents {
 stack ReplicaSite = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, TwoAgents,
   Console
 
-/// The ticket comes and goes at any time, and the daemon restarts without it.
+/// The ticket is granted and revoked at any time, and the daemon restarts without it.
 model NotOwning {
   nodes members: 1 of ReplicaSite { RoomPort { room: 2, quorum: 1 }, Controller { initial: withReplica(sized(1)) } }
   nodes room: 1 of Rooms

@@ -1,5 +1,5 @@
-/// Node 1 has a watchdog, and the others count on it. Time is that of node 1's clock and device, taken to be as slow as drift allows,
-/// while the others' clocks are as fast.
+/// Node 1 has a watchdog, on which the others rely to fence it. Model time is that of node 1's clock and device, which run as slowly as
+/// drift allows. The other nodes' clocks run as fast as it allows.
 
 use totem/types: Ring, Regular, SyncDone
 use cluster/properties: PoweredOff, ResetInTime
@@ -13,8 +13,8 @@ signal NewView(ring: Ring, members: set<Node>)
 signal CastWord(payload: CibWord)
 signal GotWord(payload: CibWord, from: Node)
 
-/// Faults: a node notices no later membership change, and hears only itself; the daemon of node 1 stalls before its next write; it
-/// continues; it dies; another program feeds the device.
+/// Faults. `Deafen`: a node misses all later membership changes, and receives only its own messages. `Stall`: the daemon of node 1
+/// stalls before its next write. `Proceed`: it continues. `DaemonDies`: it dies. `ForeignFeed`: another program feeds the device.
 signal Deafen
 signal Stall
 signal Proceed
@@ -36,14 +36,14 @@ fn withTimeout(all: set<Node>, ms: int): Cluster =
     hosts: { n: 0 for n in all }
   )
 
-/// In place of the ring, the controller and the fencer.
+/// Stands in for the ring, the controller and the fencer.
 machine WatchdogPeers {
   config {
     all: set<Node>
-    /// Votes for quorum.
+    /// The number of votes that quorum needs.
     quorum: int = 2
     timeout: int = -1
-    /// In percent, of each clock.
+    /// The drift of each clock, in percent.
     drift: int = 4
   }
   state {
@@ -91,18 +91,18 @@ machine WatchdogPeers {
     )
     emit CastWord(payload: Brings(ring, report: report))
   }
-  on Announce(word) { emit CastWord(payload: word) }
+  on Announce(msg) { emit CastWord(payload: msg) }
   on GotWord(payload, from) {
-    when not deaf or from == self else "it is not of its ring"
+    when not deaf or from == self else "the sender is not in this node's ring"
     match payload {
       Ticks(number) => propose(number)
       AwaitsReset(ring, node, time) => emit Announced(
-        word: AwaitsReset(ring, node: node, time: time * (100 - config.drift) div (100 + config.drift)),
+        msg: AwaitsReset(ring, node: node, time: time * (100 - config.drift) div (100 + config.drift)),
         from: from
       )
-      _ => emit Announced(word: payload, from: from)
+      _ => emit Announced(msg: payload, from: from)
     }
-    when payload is Brings(_, _) else "it is no report"
+    when payload is Brings(_, _) else "the message is not a status report"
     reported := reported + { from }
     if reported == view { emit Serving(quorate: size(view) >= config.quorum) }
   }
@@ -115,7 +115,7 @@ machine WatchdogPeers {
   on ResetOver(done) { believes := done }
 }
 
-/// The device and Linux's driver.
+/// Simulates the watchdog device and its Linux driver.
 machine WatchdogChip {
   config {
     takes: duration
@@ -178,7 +178,7 @@ model WatchdogRules {
   monitors ResetInTime
 }
 
-/// Any node is cut off, and perhaps back in time.
+/// Any node is cut off, and may return before its lease expires.
 model WatchdogSplit of WatchdogRules {
   world {
     gone after Bitten
@@ -230,7 +230,7 @@ model WatchdogDeserted of WatchdogSplit {
   expect holds, distinct 547
 }
 
-/// Node 1 shuts down, with or without its resources running, and node 3 may not hear of it.
+/// Node 1 shuts down, with or without active resources, and node 3 may miss that.
 model WatchdogDeparts of WatchdogSplit {
   world {
     partitions <= 0
@@ -268,7 +268,7 @@ model WatchdogForcedQuorum of WatchdogSplit {
   expect holds, distinct 116
 }
 
-/// With `two_node`, and with too short a `stonith-watchdog-timeout`, no node is reset or counted on.
+/// With `two_node`, or with too short a `stonith-watchdog-timeout`, no node is reset or counts as fenced by its watchdog.
 model WatchdogPair of WatchdogRules {
   nodes target { WatchdogPeers { quorum: 1 } }
   nodes others: 1 { WatchdogPeers { quorum: 1 } }
@@ -295,7 +295,7 @@ model WatchdogStopsOnClose of WatchdogLate {
   nodes target { WatchdogChip { magicClose: false } }
   expect violated wasReset
 }
-/// A restarted daemon that opened the device would be such a program.
+/// Another program feeds the device, as a restarted daemon would if it opened the device.
 model WatchdogFedByAnother of WatchdogLate {
   world {
     operator Meddle at target <= 1

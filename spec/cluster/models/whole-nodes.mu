@@ -1,4 +1,4 @@
-/// What recorded runs of nodes with resources are judged by: whole nodes, too many states to explore.
+/// Whole nodes with resources. Recorded runs are checked against these models, which have too many states to explore.
 
 use cluster/stacks: CorosyncController, CorosyncRemote, CorosyncWhole
 use satellite/stacks: CorosyncSatellite
@@ -13,12 +13,12 @@ use votequorum/properties: QuorumOfItsRing
 use totem/models/evs: RingIds
 use satellite/models/satellite: Bonds, Forwarded
 
-/// What runs on a node, by what it knows of itself, and may run only once. The source of a live migration is stopped after the
-/// target has taken over, so only `RecordedActivity` checks a resource that can migrate.
+/// The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
+/// after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
 fn alone(own: Own, cib: Cib): set<text> =
   { h.name for h in own.histories where runs(h.outcomes) and not isPrecaution(h.outcomes) and isSingle(h.name, cib) }
     - migratable(cib)
-/// A stop after a failed probe: nothing has shown that the resource runs there.
+/// Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
 fn isPrecaution(outcomes: list<Outcome>): bool =
   (exists o in outcomes: o.latest and o.task == "monitor" and o.interval == 0)
     and exists o in outcomes: o.task == "stop" and o.status == -1
@@ -31,7 +31,7 @@ fn isSingle(name: text, cib: Cib): bool =
         Some(p) => cib.resources[p].sort == Group and cib.resources[p].parent == None
       }
 
-/// Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
+/// Whether a member regards this node as cleanly down: it was fenced, or has shut down.
 fn isGone(cluster: Cluster, node: Node): bool = match get(cluster.hosts, node) {
   None => false
   Some(h) => match cluster.cib.nodes[h].peer {
@@ -51,7 +51,7 @@ model Resources3 {
     crashes <= 1
   }
   monitors RingIds, QuorumOfItsRing, RecordedActivity, RecordedFencing, ChangesKept
-  /// What may run once runs on one node, and elsewhere only once that one is fenced.
+  /// A single-instance resource runs on two nodes only if one of them regards the other as cleanly down.
   always runsOnce:
     no a, b in members:
       a.up
@@ -60,7 +60,7 @@ model Resources3 {
         and alone(a.own, a.replica.cluster.cib) meets alone(b.own, b.replica.cluster.cib)
         and not isGone(b.replica.cluster, a.id)
         and not isGone(a.replica.cluster, b.id)
-  /// At one place of the order all have the same CIB.
+  /// Members at the same point of the total order have the same replica.
   always agreed:
     forall a, b in members:
       a.up
@@ -73,7 +73,7 @@ model Resources3 {
         implies a.replica == b.replica
 }
 
-/// With satellites, too.
+/// Adds satellites that run no resources.
 model ResourcesBeyond of Resources3 {
   nodes members: 3 of CorosyncWhole {
     Evs { peers: members },
@@ -87,11 +87,11 @@ model ResourcesBeyond of Resources3 {
   always isolated: forall s in satellites: s.id in keys(Forwarded.quorate) implies s.Satellite.phase == Bound
 }
 
-/// With satellites that run resources.
+/// Adds satellites that run resources.
 model ResourcesRemote of ResourcesBeyond {
   nodes members: 3
   nodes satellites: 2 of CorosyncRemote { Cpg { enabled: true } }
-  /// A satellite's report changes the status between two places.
+  /// A satellite's report changes the status without a new sequence number, so members that await satellites are not compared.
   always agreed:
     forall a, b in members:
       a.up
@@ -105,7 +105,7 @@ model ResourcesRemote of ResourcesBeyond {
         implies a.replica == b.replica
 }
 
-/// With both kinds.
+/// Has one satellite of each kind.
 model ResourcesMixed of ResourcesRemote {
   nodes satellites: 1
   nodes others: 1 of CorosyncSatellite { Cpg { enabled: true } }

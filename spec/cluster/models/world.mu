@@ -1,5 +1,5 @@
-/// What surrounds the controller in its models: machines whose resources outlive the daemon, agents, disks, fence devices, an operator,
-/// and the ring. The ring is one more node, which gives what extended virtual synchrony does, and has the power switches.
+/// The environment of the controller's models: machines whose resources outlive the daemon, agents, disks and an operator.
+/// `cluster/models/abstract-ring` has the ring and the fence devices.
 
 use totem/types: Ring, SyncDone, Regular
 use votequorum/votequorum: QuorumChanged
@@ -15,13 +15,13 @@ use cluster/leases: Leases
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
 use cluster/models/cibs: cluster, withOption
 
-type Said = { word: CibWord, from: Node }
+type Said = { msg as "word": CibWord, from: Node }
 
-message Carry(ring: Ring, word: CibWord)
+message Carry(ring: Ring, msg as "word": CibWord)
 message Ordered(words: list<Said>)
 message Formed(ring: Ring, members: set<Node>)
 message Here
-/// `boots` tells a daemon whether its machine was off since the last one ran.
+/// `boots` counts the machine's boots, so a daemon can tell whether the machine was off since the last daemon ran.
 message Welcome(boots: int)
 message Switch(node: Node)
 message Switched(node: Node)
@@ -32,33 +32,37 @@ signal Booted(boots: int)
 /// The daemon of this node ends.
 signal Dark
 
-/// Faults at the ring: a node is cut off; the same while its next message has reached only itself; the network heals; a machine loses
-/// its power; all daemons are killed.
+/// Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Mend`: the
+/// network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
 signal Part(alone: Node)
 signal Tear(alone: Node)
 signal Mend
 signal Unplug(node: Node)
 signal KillAll
-/// Faults at a node: the daemon is killed; the same, and its disk is blank or has the last but one configuration; the resource dies;
-/// the next operation fails; those in flight fail now.
+/// The daemon of this node is killed.
 signal Kill
+
+/// Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
+/// dies. `Fail`: the next operation fails. `Break`: the operation in flight fails now.
 signal LoseDisk(blank: bool)
 signal Die
 signal Fail
 signal Break
 
-/// What an operator may ask for at a node. `Redefine` changes the parameters of `web`, and `Lenient` turns `start-failure-is-fatal` off.
+/// A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Lenient` turns
+/// `start-failure-is-fatal` off.
 type Wish = Replace | Redefine | Lenient | Maintain | Resume | Standby | Shutdown | Cleanup | Grant | Lease | Revoke
 signal Command(wish: Wish)
 
-/// Every member sends these once, and their order does not matter: a whole round is one step.
-fn isRound(word: CibWord): bool =
-  word is Offers(_, _, _)
-    or word is Brings(_, _)
-    or word is Applied(_, _)
-    or word is Misses(_, _, _)
-    or word is Noted(_)
+/// Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
+fn isRound(msg: CibWord): bool =
+  msg is Offers(_, _, _)
+    or msg is Brings(_, _)
+    or msg is Applied(_, _)
+    or msg is Misses(_, _, _)
+    or msg is Noted(_)
 
+/// Forms rings, orders their messages, and holds the power switches of all machines.
 machine Room {
   config {
     /// Machines that have a power switch, and are in no ring.
@@ -69,10 +73,10 @@ machine Room {
   }
   state {
     rings: map<Node, Ring> = {}
-    /// By sender, messages that wait for the rest of a round, and those behind them.
+    /// For each sender, a message that waits for the rest of its round, and the messages queued behind it.
     rounds: map<Node, list<CibWord>> = {}
     dying: set<Node> = {}
-    /// Those outside whose daemon runs.
+    /// The machines in `config.outside` whose daemon runs.
     present: set<Node> = {}
     torn: set<Node> = {}
     /// Machines that are losing their power, and the fencers that wait for it.
@@ -104,7 +108,7 @@ machine Room {
   on Part(alone) { part(alone) }
   on Tear(alone) { torn := { alone } }
   on Mend {
-    when exists a, b in keys(rings): rings[a] != rings[b] else "it is whole"
+    when exists a, b in keys(rings): rings[a] != rings[b] else "the network is not partitioned"
     form(keys(rings))
   }
   on KillAll {
@@ -137,7 +141,7 @@ machine Room {
   }
 
   routine part(alone: Node) {
-    when alone in keys(rings) and size(peersOf(alone)) > 1 else "there is nobody else"
+    when alone in keys(rings) and size(peersOf(alone)) > 1 else "the node shares a ring with no other node"
     without(alone)
     form({ alone })
   }
@@ -155,14 +159,14 @@ machine Room {
     rounds := rounds - view
   }
 
-  on Carry(ring, word) from peer {
+  on Carry(ring, msg) from peer {
     when get(rings, peer) == Some(ring) else "too late: the next ring synchronises again"
     let view = peersOf(peer)
-    rounds[peer] := append(get(rounds, peer) ?? [], word)
+    rounds[peer] := append(get(rounds, peer) ?? [], msg)
     var words: list<Said> = []
     while due(view) != {} limit 100 {
       let senders = due(view)
-      words := words + [Said(word: rounds[n][0], from: n) for n in senders]
+      words := words + [Said(msg: rounds[n][0], from: n) for n in senders]
       rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }
     }
     when words != [] else "the round is not complete"
@@ -185,9 +189,9 @@ machine RoomPort {
   config {
     room: Node
     quorum: int
-    /// `wait_for_all`: so many members must have been seen together.
+    /// The number of members that must have been in one ring before there is quorum, as with `wait_for_all`.
     all: int = 0
-    /// A fence device that reports late.
+    /// The fence device reports its success after a delay.
     slow: bool = false
     /// Nodes from which `spare` works, and `switch` does not.
     unwired: set<Node> = {}
@@ -205,13 +209,13 @@ machine RoomPort {
     welcomed := true
     emit Booted(boots)
   }
-  on Announce(word) { send Carry(ring: current, word: word) to config.room }
+  on Announce(msg) { send Carry(ring: current, msg: msg) to config.room }
   on Ordered(words) {
-    when welcomed else "for an earlier incarnation"
-    for said in words { emit Announced(word: said.word, from: said.from) }
+    when welcomed else "the input is for an earlier incarnation"
+    for said in words { emit Announced(msg: said.msg, from: said.from) }
   }
   on Formed(ring, members) {
-    when welcomed else "for an earlier incarnation"
+    when welcomed else "the input is for an earlier incarnation"
     current := ring
     emit Regular(ring, members: members)
     let votes = size(members)
@@ -240,7 +244,7 @@ machine RoomPort {
     }
   }
   on Switched(node) {
-    when welcomed else "for an earlier incarnation"
+    when welcomed else "the input is for an earlier incarnation"
     if config.slow { arm tells(node) } else { emit Shot(device: "switch", node: node, done: true) }
   }
   on tells(node) { emit Shot(device: "switch", node: node, done: true) }
@@ -249,12 +253,13 @@ machine RoomPort {
   on Kill { end() }
   on Released { end() }
   routine end() {
-    when welcomed else "for an earlier incarnation"
+    when welcomed else "the input is for an earlier incarnation"
     emit Dark
   }
 }
 
-/// `broken` always fails. `foreign` has no host list and is wired to some other machine, which it reboots with success.
+/// The device `switch` works. `broken` always fails. `foreign` has no host list and is wired to another machine, which it reboots with
+/// success.
 const working: Device = Device(
   name: "switch",
   check: None,
@@ -275,7 +280,7 @@ const twoSupplies: Topology = Topology(
 )
 const outdatedList: Topology = Topology(levels: [], devices: [working with { name: "foreign" }, working])
 
-/// In place of `CibStore`.
+/// Stands in for `CibStore`. It can lose its contents, or its last write.
 machine FragileDisk {
   durable {
     latest: Stored? = None
@@ -309,19 +314,19 @@ const probe: Job = Job(
   notifies: None
 )
 
-/// Agents that take their time.
+/// Simulates the agent of `web`, whose operations take time. The start of any other resource never ends.
 machine Trials {
   config {
-    /// How often `web` may be active.
+    /// The number of nodes on which `web` may be active.
     instances: int = 1
     /// Operations that always fail.
     broken: set<text> = {}
     /// Until the parameters change, a start fails as `not configured`, which bans the resource from every node.
     misconfigured: bool = false
-    /// Where it is promoted before the cluster starts.
+    /// The nodes on which `web` is promoted before the cluster starts.
     primaries: set<Node> = {}
   }
-  /// Not a disk: this is the machine, which a killed daemon leaves as it is.
+  /// The state of the machine itself. It is durable because it survives a killed daemon.
   durable {
     active: bool = false
     promoted: bool = false
@@ -404,10 +409,10 @@ machine Trials {
   }
 }
 
-/// Two operations of one resource at once.
+/// Two operations of one resource are running at once.
 signal Twice
 
-/// The operator, who remembers what was acknowledged.
+/// Submits the operator's requests, and records which of them were acknowledged.
 machine Console {
   config {
     base: Cluster = cluster(false, [])

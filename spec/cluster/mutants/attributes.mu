@@ -12,7 +12,7 @@ mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
   caught by freshScore
 }
 
-/// Members keep what they knew of a node, as attrd's peers do.
+/// Members retain a restarted node's attributes, as attrd's peers do.
 mutant ScoreOutlivesRestart of Attributes on ScoreRestart {
   change `if n in void then {} else s.attributes` to `if n in void then {} else (get(table, n) ?? {}) + s.attributes`
   caught by agreed
@@ -25,34 +25,37 @@ mutant ScoreOnDisk of Attributes on ScoreRestart {
   caught by freshScore
 }
 
+/// A node keeps its attributes when it returns from fabric fencing.
 mutant ScoreOutlivesFencing of Attributes on ScoreFenced {
   change `if n in void then {} else s.attributes` to `s.attributes`
   caught by voided
 }
 
-/// The timer fired during a membership change.
+/// A dampening timer that fired during a membership change is not restarted.
 mutant DampeningNotResumed of Attributes on AttributeDampened {
   change `for name, attribute in attributes { dampen(name, attribute) }` to ``
   caught by written
 }
 
+/// A private attribute is passed to the scheduler.
 mutant PrivateIsWritten of Attributes on AttributeDampened {
   change `Some(a) where not a.private` to `Some(a)`
   caught by private
 }
 
+/// An aborted transition drops its pending notifications.
 mutant AbortDropsNotifications of Controller on ScoreNotified {
   change `if stale { windDown() }` to ``
   caught by toldOfStart
 }
 
-/// The guest has arrived on a node whose history says that it is stopped.
+/// The target's history is trusted, although the guest has arrived there and the history shows it as stopped.
 mutant MigrationTargetTrusted of Controller on MigrationSourceLost {
   change `doubted := doubts` to `doubted := {}`
   caught by once
 }
 
-/// Only the source had begun the migration when the ring broke.
+/// Only known migrations are in doubt, but the source alone had begun this one when the ring broke.
 mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
   change `doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)` to ``
   caught by once

@@ -19,26 +19,26 @@ use cluster/models/combined-faults: PairChanges, FrozenProbe, LeaseUnprobed, Sta
 
 // ---------------------------------------------------------------- replication
 
-/// The first member's CIB goes on, whichever is newest.
+/// The first member's CIB wins, even if it is not the newest.
 mutant FirstCibGoesOn of Replicator on PairChanges {
   change `self == newest()` to `self == min(replicas)`
   caught by neverReverted
 }
 
-/// Of two halves that were both quorate the higher node id wins, whatever was changed.
+/// After a split in which both halves were quorate, the CIB of the higher node id wins regardless of the changes.
 mutant HigherIdWins of Replicator on PairChanges {
   change `self == newest()` to `self == max(replicas)`
   caught by neverReverted
 }
 
-/// A quorate ring raises the revision without a change, so a stale node and a blank one outrank the node that has it.
+/// A quorate ring raises the revision without a change, so a stale node and a blank one outrank the node with the latest change.
 mutant QuorumRaisesRevision of Replicator on ClusterLostDisk {
   change `revision: revision(), served: served` to `revision: Revision(
     ring: if served then synced else revision().ring, epoch: 1 + revision().epoch), served: served`
   caught by neverReverted
 }
 
-/// A change is acknowledged as soon as the node that took it has it.
+/// A change is acknowledged as soon as the node that submitted it has applied it.
 mutant AcknowledgesAlone of Replicator on ClusterTornChange {
   change `if not allowed { answer(id, false) }` to `answer(id, allowed)`
   caught by neverMissed
@@ -50,7 +50,7 @@ mutant DropsTheLoser of Replicator on PairChanges {
   caught by loserKept
 }
 
-/// An edit is applied to whatever revision there is.
+/// An edit is applied regardless of its base revision.
 mutant IgnoresBase of Replicator on TwoWriters {
   change `if isCurrent(edit.base)` to `if true`
   caught by oneWinner
@@ -70,20 +70,20 @@ mutant StandbyEndsAtRestart of Replicator on PairStandby {
 
 // ---------------------------------------------------------------- status and transitions
 
-/// Whoever is not heard is taken for dead.
+/// Every absent node is assumed to be cleanly down.
 mutant TakesSilenceForDeath of Controller on ClusterPart {
   change `absenceOf(cib.nodes[h],` to `absenceOf(down(cib.nodes[h]),`
   caught by once
 }
 
-/// A cluster that starts takes absent nodes for cleanly shut down.
+/// A starting cluster assumes that absent nodes have shut down cleanly.
 mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
   change `asOf := seen` to `asOf := seen
     cib.nodes := [if node.peer == None then down(node) else node for node in cib.nodes]`
   caught by once
 }
 
-/// A node that shuts down is taken to run nothing, also in maintenance mode.
+/// A node that shuts down is assumed to run no resources, even in maintenance mode.
 mutant ForgetsUnmanaged of Controller on PairMaintenance {
   change `departed(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
   caught by once
@@ -102,7 +102,7 @@ mutant TrustsOldShutdown of Controller on PairRejoins {
   caught by noRival
 }
 
-/// A shutdown is given up after two minutes, in the middle of a stop.
+/// A shutdown is escalated after two minutes, in the middle of a stop.
 mutant ExitsInMidStop of Controller on ClusterShutdown {
   change `arm escalation for patience()
       }
@@ -115,20 +115,20 @@ mutant ExitsInMidStop of Controller on ClusterShutdown {
   caught by notFenced
 }
 
-/// A failed notification aborts the transition, and the next one has it again.
+/// A failed notification aborts the transition, and the next transition repeats it.
 mutant RepeatsFailedNotify of Controller on PairFailingNotify {
   change `job.task != "notify"` to `true`
   caught by transitionsEnd
 }
 
-/// The result of an action in flight erases that the parameters have changed.
+/// The result of an action in flight erases the mark of outdated parameters.
 mutant ResultErasesChange of Controller on ChangeInFlight {
   change `after(known(h), job, ending)` to `after(
     if job.task in { "start", "promote" } then unwatched(known(h), job) else known(h), job, ending)`
   caught by takesEffect
 }
 
-/// The reload that a demotion has cancelled is not made up for.
+/// No transition repeats the reload that a demotion has cancelled.
 mutant DemotionDropsReload of Controller on ChangeDemotes {
   change `job.task == "demote" and instance in reloadable[node]` to `false`
   caught by takesEffect
@@ -140,7 +140,7 @@ mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
   caught by once
 }
 
-/// A daemon knows nothing of what the last one left active.
+/// A daemon ignores the resources that its predecessor left active.
 mutant ForgetsOrphans of Controller on PairOrphan {
   change `inherited := probes` to `inherited := {}`
   caught by noOrphan
@@ -152,13 +152,13 @@ mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
   caught by takesEffect
 }
 
-/// A cleanup erases the history at once, and with it that the resource has yet to be restarted or stopped.
+/// A cleanup erases the history at once, including the evidence that the resource must be restarted or stopped.
 mutant CleanupErasesChange of Controller on CleanupInFlight {
   change `hosts & nodes { learn(h, forgiven(` to `hosts & nodes { learn(h, forgotten(`
   caught by takesEffect
 }
 
-/// Only a new ring looks for what was removed before its probe.
+/// A resource that is removed before its first probe is probed only on a new ring.
 mutant ForgetsStartupOrphans of Controller on StartupOrphan {
   change `unprobed: keys(inherited), absences: absences, seen: seen - members)` to `unprobed: {},
     absences: absences, seen: seen - members) inherited := {}`
@@ -171,7 +171,7 @@ mutant RecoversFailedProbe of Controller on FrozenProbe {
   caught by withQuorum
 }
 
-/// What waits for a window is taken up only when nothing else is in flight.
+/// Queued steps are not fired when a slot in the window becomes free.
 mutant LeavesWindowEmpty of Controller on PairWindow {
   change `for h in keys(backlog) { refill(h) }` to ``
   caught by windowFilled
@@ -189,7 +189,7 @@ mutant ActsWithoutQuorum of Controller on ClusterPart {
   caught by withQuorum
 }
 
-/// A member that missed a change goes on with its old CIB.
+/// A member that missed a change continues with its old CIB.
 mutant JudgesByOldCib of Controller on ClusterCatchesUp {
   change `configure(cluster, changed) if satellitesOf` to `if satellitesOf`
   caught by agreed
@@ -197,7 +197,7 @@ mutant JudgesByOldCib of Controller on ClusterCatchesUp {
 
 // ---------------------------------------------------------------- fencing
 
-/// A device that could not fence is believed all the same.
+/// A failed device call counts as a success.
 mutant BelievesEveryDevice of Fencer on ClusterPart {
   change `done or not attempt.calls[0].required` to `true`
   caught by reallyOff
@@ -227,19 +227,19 @@ mutant OnlyFirstFences of FenceScheduler on ClusterOneFencer {
   caught by recovers
 }
 
-/// A node that was fenced, came back and is lost again is taken for dead, since the device said it late.
+/// A late answer of the device counts, although the target has rejoined and been lost again since it was fenced.
 mutant BelievesLateNews of Fencer on FencerLevels {
   change `heard { attempts[node].void := true` to `heard { attempts[node].void := false`
   caught by reallyFenced
 }
 
-/// A node that rebooted and rejoined is taken for one that the device has not reached yet.
+/// A node that has rebooted and rejoined is mistaken for one that the device has not reached yet.
 mutant MissesTheReboot of Fencer on FencerLevels {
   change `attempts[node].revivable and not restarted` to `attempts[node].revivable`
   caught by reallyFenced
 }
 
-/// One of two power supplies is taken for its whole level.
+/// Switching off one of two power supplies counts as success of the whole level.
 mutant StopsAtFirstDevice of Fencer on FencerLevels {
   change `{ call(node, rest) }` to `{ call(node, [c for c in rest where not c.required]) }`
   caught by reallyFenced
@@ -253,13 +253,13 @@ mutant RestoresPowerEarly of Fencer on FencersOverlap {
 
 // ---------------------------------------------------------------- tickets
 
-/// A grant lasts until the ticket process takes it back.
+/// A grant lasts until the ticket daemon revokes it.
 mutant GrantNeverExpires of Leases on PairLease {
   change `grant(ticket, standby, true)` to `grant(ticket, standby, false)`
   caught by stops
 }
 
-/// Only the node that took the lease times it.
+/// Only the node that requested the lease times it.
 mutant OneNodeTimesLease of Leases on PairLease {
   change `grant(ticket, standby, true)` to `grant(ticket, standby, from == self)`
   caught by stops
@@ -285,16 +285,16 @@ mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
   caught by stops
 }
 
-/// Only what is known to be active makes a lost ticket urgent.
+/// A lost ticket is urgent only for resources that are known to be active.
 mutant UnknownMeansStopped of Controller on LeaseUnprobed {
   change `overdue(replica.cluster.cib)` to `overdue(replica.cluster.cib with {
     nodes: [n for n in replica.cluster.cib.nodes where ownOf(n).histories != []] })`
   caught by stops
 }
 
-// ---------------------------------------------------------------- words in parts
+// ---------------------------------------------------------------- fragmented messages
 
-/// The beginning of one word is joined to the end of another.
+/// The first fragment of one message is joined to the last fragment of another.
 mutant JoinsAcrossRings of ControllerWords on WordsInParts {
   change `on Regular { begun := {} }` to `on Regular { begun := begun }`
   caught by neverMixed

@@ -3,7 +3,7 @@
 use cluster/nodelist: Nodelist
 use cluster/models/nodelist: NodelistEdits, NodelistRestarts, NodelistOff
 
-/// A node that was fenced is forgotten.
+/// A fenced node is removed although it is still listed.
 mutant RemovesWhoIsDown of Nodelist on NodelistEdits {
   change `leaving & cib.gone` to `cib.gone`
   caught by onlyByDelisting
@@ -21,7 +21,7 @@ mutant TakesNoListForEmpty of Nodelist on NodelistEdits {
   caught by onlyByDelisting
 }
 
-/// A reload that failed counts.
+/// A failed reload takes effect.
 mutant BelievesBrokenFile of Nodelist on NodelistEdits {
   change `when succeeded else` to `when true else`
   caught by onlyOnChange
@@ -33,7 +33,7 @@ mutant SkipsPurge of Nodelist on NodelistEdits {
   caught by purged
 }
 
-/// Each member goes by what it has delisted itself.
+/// Each member decides by its own delistings alone.
 mutant GoesByOwnFile of Nodelist on NodelistEdits {
   change `listedByNone(n) and exists _, s in snapshots: n in s.delisted` to `n in delisted`
   caught by decideAlike
@@ -51,7 +51,7 @@ mutant AmendsWithoutQuorum of Nodelist on NodelistRestarts {
   caught by needsQuorum
 }
 
-/// Reloads are told though the mode is off.
+/// Reloads are multicast although dynamic mode is off.
 mutant IgnoresTheMode of Nodelist on NodelistOff {
   change `before.dynamic or now.dynamic` to `true`
   caught by sharesNothing

@@ -1,4 +1,4 @@
-/// Faults in what agents are told of recoveries.
+/// Faults in recovery hints and settling stops.
 
 use cluster/controller: Controller
 use cluster/executor: Executor
@@ -10,7 +10,7 @@ mutant CountsEveryRun of Controller on RecoveryCounts {
   caught by countsDown
 }
 
-/// The stop that announces a start ends the promise.
+/// The stop that announces a restart also clears the record of that announcement.
 mutant DropsThePromise of Executor on RecoverySettles {
   change `job.task == "stop" and not promises(job)` to `job.task == "stop"`
   caught by notLeftWaiting

@@ -13,13 +13,13 @@ mutant RemoteWithoutGrace of RemoteNodes on RemoteOrphaned {
   caught by untouched
 }
 
-/// A satellite that is out of reach passes for stopped.
+/// An unreachable satellite is assumed to be cleanly down.
 mutant RemoteLostIsDown of Controller on RemoteLoss {
   change `absent(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
   caught by once
 }
 
-/// A transition that goes on without a satellite fences it within its grace period.
+/// A transition that continues without a satellite fences it within its grace period.
 mutant RemoteFencedInGrace of Controller on RemoteUnrelated {
   change `asLastHeard(cluster.cib, away)` to `cluster.cib`
   caught by patient

@@ -1,4 +1,4 @@
-/// The main stories of a cluster that runs a resource.
+/// The main failovers of a cluster that runs one resource.
 
 use cluster/models/single-faults: ClusterCrash, ClusterPart, ClusterOrders
 
@@ -21,7 +21,7 @@ scenario "a node that is cut off is fenced before its resource starts elsewhere"
   expect 2.Trials.active and not 3.Trials.active
 }
 
-scenario "a ticket is granted with quorum only, and whoever was cut off hears of it" on ClusterOrders {
+scenario "a ticket is granted with quorum only, and reaches a node that was cut off when it rejoins" on ClusterOrders {
   settle for 10s
   run Part(alone: 1) at 4
   run Command(wish: Grant) at 1

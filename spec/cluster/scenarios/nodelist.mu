@@ -1,4 +1,4 @@
-/// A node's way out of the CIB, and back in.
+/// A node is removed from the CIB, and added again.
 
 use cluster/models/nodelist: NodelistEdits
 

@@ -1,9 +1,9 @@
-/// What the second member of a group hears while the first one fails.
+/// The recovery hints that the second member of a group receives while the first member fails.
 
 use cluster/recovery: Notice
 use cluster/models/recovery: RecoverySettles
 
-scenario "a dependent counts down with what it needs, and hears that it moves" on RecoverySettles {
+scenario "a dependent inherits the count of the failed resource, and gets a hint that it moves" on RecoverySettles {
   settle for 3s
   run BaseDies at 1
   settle for 3s
@@ -16,7 +16,7 @@ scenario "a dependent counts down with what it needs, and hears that it moves" o
   expect 1.told["service"] == Notice(planned: Elsewhere, left: Some(0)) and "service" in 2.active
 }
 
-scenario "a restart fails with nowhere to go, and a settling stop tells the dependent" on RecoverySettles {
+scenario "a restart fails with nowhere to go, and a settling stop informs the dependent" on RecoverySettles {
   settle for 3s
   run StepBack at 2
   run BaseBreaks at 1
