@@ -1,5 +1,11 @@
-/// Whether a site may own a ticket, and what it bids: by its operator's bid, its attributes, its `before-acquire-handler`, and the
-/// state of its cluster. It tells `Ticket` or `ManualTicket`, which run the protocol.
+/// Decides whether a site may own a ticket, and computes its offer. The inputs are the operator's bid, the site's attributes, its
+/// `before-acquire-handler` and the state of its cluster. The machine sends no messages.
+///
+/// In a normal run, `Ticket` or `ManualTicket` emits `CheckEligibility` before an election or a grant. This machine surveys the cluster
+/// and runs the handler if necessary, and answers with `EligibilityChecked`. It reports changes of the offer with `CandidacyChanged`.
+///
+/// Invariants: at most one partition of a site acts for it (`onePrincipal`, in `SiteSplits`), and a site that bids 0 is never granted
+/// the ticket (`neverToBidZero`, in `RegistryWithdrawsEarly`).
 
 use ticket/ticket: Obstacle, Standing, Consult, Consulted, Renewing
 use ticket/bids: Bid, Offer
@@ -19,7 +25,7 @@ type Partition = {
 
 signal SetBid(bid: Bid?)
 signal SetAttribute(name: text, value: text?)
-/// To a floating member, at its start: what its predecessor left in the cluster.
+/// Sent to a floating member at its start: the bid and the attributes that its predecessor left in the cluster.
 signal Restore(bid: Bid?, attributes: map<text, text>)
 /// To the host, before an election: ask the cluster now.
 signal SurveyCluster
@@ -27,7 +33,7 @@ signal SurveyCluster
 /// does not answer.
 /// `leftActive`: it has shut down, and left resources of the ticket active.
 signal PartitionIs(partition: Partition?, leftActive: bool = false)
-/// `run` tells the result from that of an earlier run.
+/// `run` distinguishes the result from that of an earlier run.
 signal RunHandler(run: int)
 signal KillHandler
 signal HandlerEnded(run: int, passed: bool)
@@ -55,7 +61,7 @@ machine Candidacy {
   config {
     prerequisites: list<Prerequisite> = []
     handler: bool = false
-    /// The longest that the handler may run, and how often a site that bids runs it without owning the ticket.
+    /// The timeout of the handler, and the interval at which a bidding site runs it while it does not own the ticket.
     renewalFreq: duration = 300s
     /// Elections within this time share a run of the handler.
     fresh: duration = 55s
@@ -65,7 +71,7 @@ machine Candidacy {
     floating: bool = false
     /// For models: the bid at the first start.
     initial: Bid? = None
-    /// For models: after so many runs their numbers come again.
+    /// For models: run numbers wrap around at this value.
     runs: int = 1_000_000_000
   }
   durable {
@@ -74,7 +80,7 @@ machine Candidacy {
   }
   state {
     partition: Partition? = None
-    /// With fencing, as last reported: then a node that does not answer leaves no doubt who acts for the site.
+    /// Whether this member acts for its site. If the last survey reported `fencing`, it does so even while its node does not answer.
     principal: bool = not config.floating
     fencing: bool = false
     /// As last reported, no other partition can start a second member: the site has one node, or is in maintenance mode. A principal
@@ -85,9 +91,9 @@ machine Candidacy {
     run: int = 0
     /// The last survey found no cluster that could run resources.
     unavailable: bool = false
-    /// `Consult` waits for a survey.
+    /// `CheckEligibility` waits for a survey.
     surveying: bool = false
-    /// `Consult` waits for the handler.
+    /// `CheckEligibility` waits for the handler.
     waiting: bool = false
   }
   timer deadline = config.renewalFreq
@@ -104,7 +110,7 @@ machine Candidacy {
     None => not config.watches or not isWatched() and not unavailable
   }
 
-  /// What stands in the way, apart from the handler.
+  /// The reason, other than the handler, why this site may not own the ticket.
   fn obstacle(byOperator: bool): Obstacle? = match unmet(config.prerequisites, attributes, byOperator) {
     _ where isWithdrawn() => Some(NoBid)
     // An operator may grant a ticket before the cluster has started.
@@ -141,7 +147,7 @@ machine Candidacy {
   }
 
   on start {
-    when not config.floating else "what it has stored may be outdated"
+    when not config.floating else "the stored state of a floating member may be outdated"
     changed()
   }
   on Restore(bid: stored, attributes: all) {
@@ -215,7 +221,7 @@ machine Candidacy {
     emit Consulted(obstacle: if passed ?? false then None else Some(HandlerFailed))
   }
 
-  /// The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
+  /// The renewal does not wait for the handler. An owner whose handler fails or hangs releases the ticket cleanly.
   on Renewing { runHandler() }
   /// A site that could not take the ticket must not ask for a fail-back.
   on probe {
@@ -223,7 +229,7 @@ machine Candidacy {
   }
 
   routine runHandler() {
-    when config.handler and not armed(deadline) else "there is none, or it is running"
+    when config.handler and not armed(deadline) else "there is no handler, or it is already running"
     run := (run + 1) mod config.runs
     arm deadline
     emit RunHandler(run)
@@ -245,5 +251,5 @@ machine Candidacy {
     if waiting { answer() }
     waiting := false
   }
-  on recent { ignore "it only measures the time" }
+  on recent { ignore "the timer only measures time" }
 }

@@ -3,13 +3,17 @@
 /// The host makes one call at a time, and reports what it saw. A write is repeated until it succeeds. A grant is also repeated
 /// afterwards, because a cluster that restarts forgets it, but never beyond its lease. A handover has two writes: standby stops the
 /// resources without the loss policy, and the revocation follows when they have stopped.
+///
+/// The machine sends no messages. In a normal run, `WriteTicket` or `DrainTicket` leads to `WriteCib`, the host answers with
+/// `CibWritten`, and `SiteReported` follows once the resources have stopped. The models derived from `SitesKill` and `OutageRules`
+/// check that the service never runs at two sites (`once`).
 
 use ticket/ticket: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable
 
 type TicketEntry = Granted | Standby | Revoked
 
-/// What a Muster node recorded about one ticket when it shut down cleanly; `cluster/departure` computes it. `rebooted`: the machine
-/// has booted since then.
+/// The record that a Muster node writes about one ticket when it shuts down cleanly; `cluster/departure` computes it. `rebooted`: the
+/// machine has booted since then.
 type Shutdown = { activeHere: bool, activeElsewhere: bool, lastNode: bool, rebooted: bool }
 
 type WriteOutcome =
@@ -20,7 +24,7 @@ type WriteOutcome =
   | NodeWrote(stopped: bool)
   // `dcState` is absent if the tools work on a `CIB_file`. `stopped` is `dependentsStopped` of `ticket/pacemaker`, from a later query.
   | PacemakerWrote(dcState: text?, stopped: bool)
-  // Any other command, which says nothing about resources.
+  // Any other command has written the ticket. It does not report on resources.
   | CommandWrote
 
 /// Why the node beside this member has no socket.
@@ -78,7 +82,7 @@ machine TicketWriter {
     patience: duration = 600s
   }
   state {
-    /// The latest request, until nothing is left to do for it.
+    /// The latest request, until it needs no further call.
     wanted: WriteRequest? = None
     /// `wanted` has not been passed to the host yet.
     pending: bool = false
@@ -133,7 +137,7 @@ machine TicketWriter {
     cancel repeat
   }
   on repeat { call() }
-  on lease { ignore "it only measures the time" }
+  on lease { ignore "the timer only measures time" }
 
   on CibWritten(outcome) {
     when calling != None else "no call is in progress"
@@ -182,7 +186,7 @@ machine TicketWriter {
   }
 
   routine report(due: bool, status: SiteStatus?) {
-    when status is Some(it) and due else "nobody waits for the resources, or they may be active"
+    when status is Some(it) and due else "no report is due, or the resources may be active"
     emit SiteReported(status: it)
   }
 

@@ -1,10 +1,17 @@
-/// Which site may overwrite another's copy of the resources that depend on a ticket.
+/// Decides which site may overwrite another site's copy of the resources that depend on a ticket.
 ///
-/// Each copy has a version vector. A site counts an edit whenever its CIB differs from what it last saw or wrote there, and a copy
-/// replaces only those whose edits it includes. So late and repeated offers need no sequence numbers, and a site that takes the
-/// ticket over with an old copy cannot undo what it missed.
+/// Each copy has a version vector. A site counts an edit whenever its CIB differs from the copy that it last read or wrote, and a copy
+/// replaces only those whose edits it includes. Late and repeated offers therefore need no sequence numbers, and a site that takes the
+/// ticket over with an old copy cannot undo the edits that it missed.
+///
+/// The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender emits `Publish`; the
+/// receiver emits `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender ends with `Acknowledged`.
+///
+/// Invariants: no edit is lost unless an operator forces it (`noEditLost`, in `ConfigTwoSites`, `ConfigThreeSites` and `ConfigForced`),
+/// and copies go only from the owner to sites that accept them (`onlyOwnerSends`, `ownerKeepsItsCopy` and `optedIn`, in
+/// `ConfigDirection`).
 
-/// Of a copy as it is in this site's CIB, with this site's addresses and paths.
+/// The digest of a copy as it is in this site's CIB, with this site's addresses and paths.
 type Digest = int
 const nothing: Digest = 0
 
@@ -13,16 +20,16 @@ type Author = { site: Node, folder: text }
 type Version = map<Author, int>
 
 type Verdict =
-  // the next step may follow: sending, comparing, or writing the CIB
+  // The next step may follow: sending, comparing, or writing the CIB.
   | Proceed
   | InSync
-  // the receiver has edits that the offer lacks
+  // The receiver has edits that the offer lacks.
   | Conflict
   | NotOwner
   | NotAccepted
   | NothingDepends
 
-/// What the CIB records about its copy, each time that it is read. Another member process of this site may have written that.
+/// The CIB's record of its copy, reported each time that the CIB is read. Another member process of this site may have written it.
 signal Recall(version: Version, recorded: Digest)
 /// `owner` is the ticket's, as far as this member knows. `local` has just been read from the CIB.
 signal Publish(owner: Node?, commanded: bool, local: Digest)

@@ -1,13 +1,18 @@
-/// Takes an operator's revoke or release to the owner, and asks until it has completed.
+/// Delivers an operator's revoke or release to the owner of the ticket.
+///
+/// In a normal run, `Delegate` makes this machine send `Forward`. The owner answers each copy with `Forwarded`: `Accepted` while its
+/// resources stop, and then `Completed`. If no answer comes, the operator is redirected to the owner. `RegistryRevokes` and
+/// `RegistryReleases` check that a forwarded command completes (`relinquished`).
 
 use ticket/ticket: Command, Delegate, Forward, Forwarded, Answered, Declined, HandedOver, RevokeCompleted
 
+/// A command that has not completed. `owners` are the sites that may own the ticket, and `timeouts` counts the unanswered requests.
 type Errand = { owners: set<Node>, term: int, silences: int }
 
 machine Forwarder {
   config {
     timeout: duration = 5s
-    /// boothd never answers.
+    /// The number of retransmissions. A boothd never answers.
     retries: int = 10
     /// How often an owner that has accepted the command is asked whether it has completed.
     follow: duration = 500ms
@@ -20,24 +25,24 @@ machine Forwarder {
   on Delegate(command, owners, term) {
     ask(command, Errand(owners: owners, term: term, silences: 0))
   }
-  routine ask(command: Command, errand: Errand) {
-    errands[command] := errand
-    send Forward(command, term: errand.term) to errand.owners
+  routine ask(command: Command, pending: Errand) {
+    errands[command] := pending
+    send Forward(command, term: pending.term) to pending.owners
     arm poll(command)
   }
 
   on poll(command) {
-    let errand = errands[command]
-    if errand.silences <= config.retries - 1 {
-      ask(command, errand with { silences: errand.silences + 1 })
+    let pending = errands[command]
+    if pending.silences <= config.retries - 1 {
+      ask(command, pending with { silences: pending.silences + 1 })
     } else {
       finish(command)
-      emit Answered(result: Redirect(min(errand.owners)))
+      emit Answered(result: Redirect(min(pending.owners)))
     }
   }
 
   on Forwarded(command, progress) from peer {
-    when command in keys(errands) and peer in errands[command].owners else "nobody waits for it"
+    when command in keys(errands) and peer in errands[command].owners else "no such command is outstanding"
     match progress {
       Accepted => {
         errands[command].silences := -1

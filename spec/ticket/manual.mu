@@ -1,11 +1,18 @@
-/// A ticket with `mode = manual`: no election, no lease and no failover. A grant takes effect at once, and lasts until it is revoked.
-/// Only the operator keeps two sites from owning it: a site that has not heard of the owner, or is forced, takes it too.
+/// A ticket with `mode = manual`. It has no election, no lease and no failover: a grant takes effect at once, and lasts until it is
+/// revoked. The messages are those of `Ticket`, without the votes.
+///
+/// In a normal run, an operator grants the ticket (`GrantTicket`), `Candidacy` finds no obstacle, and the site writes the grant to its
+/// CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop, and sends
+/// `Revoke`.
+///
+/// Only the operator prevents two owners: a site also accepts a grant if it does not know of the owner, or with `--immediate`. The
+/// machine reports that with `SeveralOwners`. `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
 
 use ticket/ticket: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request,
   GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
   SiteReported, GrantFound, Resume, Standing, Consult, Consulted, Renewing
 
-/// The other sites that claim the ticket while this member knows of more than one owner.
+/// This member knows of more than one site that claims the ticket.
 signal SeveralOwners(owners: set<Node>)
 
 machine ManualTicket {
@@ -34,12 +41,12 @@ machine ManualTicket {
     asked: Request? = None
     acked: set<Node> = {}
     retry: int = 0
-    /// A grant waits for `Consulted`.
+    /// A grant waits for `EligibilityChecked`.
     consulting: bool = false
     principal: bool = true
   }
   timer again = config.timeout
-  /// As often as boothd, at least.
+  /// The owner sends heartbeats at least as often as boothd does.
   timer renew = min(config.renewalFreq, 60s)
   /// A revoke is repeated only `retries` times, so a member asks an owner whose heartbeats have stopped.
   timer silence = 2 * min(config.renewalFreq, 60s)
@@ -63,7 +70,7 @@ machine ManualTicket {
     acquire()
   }
   on Resume(revoking: wasRevoking, validFor) {
-    when validFor > 0s else "the site does not have it"
+    when validFor > 0s else "the site does not have the grant"
     revoking := wasRevoking
     acquire()
   }
@@ -97,8 +104,8 @@ machine ManualTicket {
     emit Renewing
     beat()
   }
-  routine ask(what: Request) {
-    asked := Some(what)
+  routine ask(request: Request) {
+    asked := Some(request)
     acked := {}
     retry := 0
     repeat()
@@ -116,12 +123,12 @@ machine ManualTicket {
     arm again
   }
   on Ack(request) from peer {
-    when asked == Some(request) else "nobody waits for it"
+    when asked == Some(request) else "no such acknowledgement is awaited"
     acked := acked + { peer }
     if acked == others() { cancel again }
   }
   on Rejected(leader: owner) from peer {
-    when granted() and owner == Some(peer) else "it is about no second owner"
+    when granted() and owner == Some(peer) else "the rejection names no second owner"
     note(peer)
     acked := acked + { peer }
   }
@@ -130,11 +137,11 @@ machine ManualTicket {
 
   on AskStatus from peer { send MyIndex(leader: leader(), term: term, validFor: 0s) to peer }
   on silence {
-    when owners - { self } != {} else "no other site is believed to own it"
+    when owners - { self } != {} else "no other site is believed to own the ticket"
     send AskStatus to owners - { self }
     arm silence
   }
-  /// Only a site's word about itself counts.
+  /// A member believes only a site's report about itself.
   on MyIndex(leader: owner, term: theirs) from peer {
     if owner == Some(peer) { follow(peer, theirs) } else { owners := owners - { peer } }
   }
@@ -143,7 +150,7 @@ machine ManualTicket {
     note(owner)
     term := max(term, theirs)
     if not known and not granted() { write() }
-    // One of two owners may have been revoked unheard.
+    // This member may have missed the revoke at one of the owners.
     if size(owners) > 1 { send AskStatus to owners - { owner, self } }
   }
   on Heartbeat(term: theirs) from peer {
@@ -194,10 +201,10 @@ machine ManualTicket {
   }
 
   /// Like boothd, an owner whose handler fails gives the ticket up.
-  on Standing(willing, principal: acts) {
-    let changed = acts != principal
-    principal := acts
-    when granted() else "it has nothing to give up"
+  on Standing(willing, principal: actsForSite) {
+    let changed = actsForSite != principal
+    principal := actsForSite
+    when granted() else "this site does not have the ticket"
     if not willing { revoke() } else if changed and not revoking { write() }
   }
 
@@ -218,7 +225,7 @@ machine ManualTicket {
     send Forwarded(command, progress: if granted() then Accepted else Completed) to peer
   }
   routine revoke() {
-    when not revoking else "it is under way"
+    when not revoking else "a revoke is in progress"
     revoking := true
     drain()
   }
@@ -226,7 +233,7 @@ machine ManualTicket {
     if config.reports { emit DrainTicket(term, validFor: 0s) } else { stopped() }
   }
   on SiteReported(status) {
-    when revoking and (status == AllStopped or status == Unobserved) else "no revoke waits, or nothing is known"
+    when revoking and (status == AllStopped or status == Unobserved) else "no revoke waits, or no stop is known"
     stopped()
   }
   routine stopped() {

@@ -1,4 +1,4 @@
-/// What a ticket member concludes from the CIB of a Pacemaker site, with its status section.
+/// Functions with which a ticket member reads the CIB of a Pacemaker site, including its status section.
 
 use policy/cib: Cib, NodeEntry
 use policy/unpack/options: optionsOf
@@ -21,8 +21,8 @@ fn isMember(node: NodeEntry): bool = match node.peer {
   None => false
 }
 
-/// Whether nothing that depends on the ticket is or may be active. It may be on a node that is unclean, or that is offline for a
-/// partition without quorum.
+/// Whether all resources that depend on the ticket are known to be inactive. A resource may be active on a node that is unclean, or
+/// that is offline for a partition without quorum.
 fn dependentsStopped(work: Work, ticket: text): bool {
   let unseen = exists host in work.hosts: host.unclean or not work.options.quorate and not host.online
   return no t in work.tickets: t.ticket == ticket and (unseen or hasRole(work, t.resource, t.role))

@@ -1,17 +1,18 @@
-/// Turns what the cluster of a site says about itself into signals for the other machines of a member: the partition of its node, a
-/// manual grant that the member has forgotten, and the lease and settings that a floating member inherits.
+/// Converts a survey of the site's cluster into signals for the other machines of a member: the partition of its node (`PartitionIs`),
+/// a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
+/// and `Resume`). It sends no messages. `RegistryMoves` and the models derived from `OutageRules` include it.
 
 use ticket/ticket: GrantFound, Resume, WriteTicket
 use ticket/bids: Bid
 use ticket/candidacy: Partition, PartitionIs, Restore, canRun
 use ticket/cib-writer: Shutdown, absenceBy
 
-/// A grant in the cluster. A Muster node times its lease itself, and does not say how much is left.
+/// A grant in the cluster. A Muster node times its lease itself, and does not report the remainder.
 type ClusterGrant = { remaining: duration? }
 type ClusterSurvey = { partition: Partition, grant: ClusterGrant? }
 
-/// What a floating member keeps in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest term with
-/// an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
+/// The state that a floating member stores in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest
+/// term with an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
 type StoredSettings = {
   bid: Bid?,
   attributes: map<text, text>,

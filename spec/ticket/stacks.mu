@@ -1,4 +1,4 @@
-/// What a site or an arbitrator runs for each ticket.
+/// The machines that a site or an arbitrator runs for each ticket.
 
 use ticket/ticket: Ticket
 use ticket/candidacy: Candidacy

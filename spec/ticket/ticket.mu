@@ -1,53 +1,86 @@
-/// Tickets between sites: one of several clusters that are far apart may run what depends on a ticket. Members are sites, which can
-/// own it, and arbitrators, which only vote. The protocol is booth's as boothd 1.0 speaks it, in booth's words. Each ticket
-/// has a machine of its own.
+/// The ticket protocol. It decides which of several distant clusters may run the resources that depend on a ticket. A member is a site,
+/// which can own the ticket, or an arbitrator, which only votes. Each ticket has its own instance of the machine.
 ///
-/// An owner renews in two steps: a heartbeat that a majority acknowledges extends its lease, and an update then tells the
-/// others. Whoever misses the update has a lease that ends before the owner's, and so two sites come to own one ticket.
-/// `Registry` does not let that happen. To acknowledge a heartbeat is then to promise a whole lease, and the owner
-/// counts its own from before it asked, shorter by what clocks may differ. The grant in the site's cluster expires with it.
+/// The machine runs one of two protocols. `Booth` is that of boothd 1.0: a follower that misses an update holds a lease that ends
+/// before the owner's, so two sites can own the ticket. `Registry` prevents that. An acknowledged heartbeat is then a promise of a full
+/// lease, the owner times its own lease from before the heartbeat, less the clock drift, and the grant in its cluster expires with that
+/// lease. Elections only choose the site that asks for a lease, so bids cannot endanger it.
 ///
-/// A voluntary handover (revoke, shutdown) renews the lease until the site reports that its resources have stopped. After an
-/// involuntary loss nobody can be asked: the site has `acquireAfter` to stop them or to fence their nodes.
+/// Messages (`ticket/messages`). `RequestVote` and `VoteFor` elect an owner. `Heartbeat` and `Update` renew its lease, and `Revoke`
+/// ends it; each is answered by `Ack`. `Rejected` refuses a request. `AskStatus` and `MyIndex` exchange status, and `Forward` and
+/// `Forwarded` carry an operator's command to the owner.
 ///
-/// Elections only choose who asks for a lease, so bids cannot endanger it. A floating member is a resource of its site's cluster. It
-/// starts without stored state on whichever node it runs, and renews the lease that it finds in the cluster.
+/// A normal run:
 ///
-/// `ticket/properties/convergence` states what holds once faults end. `ticket/cib-writer` decides when the resources of a site have stopped.
+/// 1. An operator grants the ticket at a site (`GrantTicket`). The site becomes `Candidate` and sends `RequestVote`.
+/// 2. With the votes of a majority, it becomes `Leader` and sends `Heartbeat`. The other members become `Follower` and acknowledge.
+/// 3. A majority of acknowledgements confirms the lease. The owner sends `Update`, and grants the ticket in its CIB (`WriteTicket`).
+/// 4. The owner repeats the heartbeat and the update every `renewalFreq`.
+/// 5. On a revoke, a release or a registry's shutdown, the owner keeps renewing until its resources have stopped, and then gives the
+///    ticket up.
+/// 6. If the owner is cut off instead, its lease expires. It has `acquireAfter` to stop its resources or to fence their nodes, and then
+///    the other members elect a new owner.
+///
+/// Invariants of the registry, with some of the models in ticket/models that check them:
+///
+/// - At most one site has the grant: `oneOwner`, in `TicketRegistry` and `TicketRegistryDrift`. `TicketLostUpdate` shows booth's
+///   violation.
+/// - The service runs at one site at most: `once`, in `SitesKill` and its derived models. `registry-assumptions` drops each assumption.
+/// - A term has one winner, and a revoked ticket stays revoked: `oneWinnerPerTerm` and `staysRevoked`, in `RegistryElects` and its
+///   derived models.
+/// - Liveness: after the faults end, the members agree on an owner and the service runs: `agreed` and `served`, in the models derived
+///   from `ConvergenceRules` and `OutageRules`. `ticket/properties/convergence` states the assumptions.
+///
+/// This file has the settings, the state, the start and retransmission. The parts are:
+///
+/// - `ticket/registry-rules`: the rules in which the registry differs from booth.
+/// - `ticket/election`: grants, candidates and votes.
+/// - `ticket/lease`: the renewal and expiry of the lease.
+/// - `ticket/handover`: revokes, releases and shutdown.
+/// - `ticket/site-grant`: the grant in the site's CIB, and the stop of its resources.
+/// - `ticket/status-exchange`: how a member learns the current owner.
+/// - `ticket/bidding`: offers and fail-back.
+/// - `ticket/floating`: a member that runs as a resource of its site's cluster.
 
 use ticket/bids: Offer, outbids, reclaims, wouldTake
 
-/// Why an election is held.
+/// The reason for an election.
 type Reason = Admin | TicketLost | Reacquire | StepDown
-/// What is to be acknowledged.
+/// The kind of message that an `Ack` acknowledges.
 type Request = OfHeartbeat | OfUpdate | OfRevoke
 type Refusal = TermOutdated | TermStillValid | YouOutdated
-/// Whose promise is kept: what boothd does, or that no two sites own a ticket.
+/// The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket.
 type Keeping = Booth | Registry
-/// What an operator is told. `Pending`: won, but a site that did not answer may still own it; `Redirect`: ask the owner;
-/// `Revoking`: the revoke is stored, and completes when the resources have stopped.
+/// The answer to an operator. `More`: the request is accepted, and a result follows. `Pending`: the election is won, but another site
+/// may still own the ticket or be stopping its resources. `Overgrant`: the ticket is already granted. `Idle`: it is not granted.
+/// `Redirect`: the operator must ask the owner. `NoSite`: this member is an arbitrator. `Revoking`: the revoke is stored, and completes
+/// when the resources have stopped.
 type Result = Success | More | Pending | Overgrant | Idle | Redirect(owner: Node) | NoSite | Revoking
-/// `AllStopped`: the ticket is revoked in the CIB, and nothing that depends on it is active. `Unobserved`: it is revoked, and the
-/// resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come, and the end
-/// of the lease stops whatever other nodes run. `LeftRunning`: it was shut down and left resources active that nothing will stop.
+/// A site's report on the resources of the ticket. `AllStopped`: the ticket is revoked in the CIB, and no dependent resource is active.
+/// `Unobserved`: it is revoked, and the resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut
+/// down, so no report will come, and the end of the lease stops the resources on other nodes. `LeftRunning`: that node was shut down
+/// and left unmanaged resources active.
 type SiteStatus = AllStopped | Unobserved | NodeShutDown | LeftRunning
 /// Why an operator's request is refused. `NoTaker`: no other site answers and bids.
 type Obstacle = NoBid | NoQuorum | HandlerFailed | PrerequisiteFailed(name: text) | NoTaker
-/// What only the owner can do.
+/// An operator's command that only the owner can execute.
 type Command = ToRevoke | ToRelease
+/// The state of a forwarded command. `Unwanted`: no other site would take the released ticket.
 type Progress = Accepted | Completed | NotOwner | Unwanted
 
-/// `validFor` is what is left of the owner's lease, as far as the sender knows.
+/// Asks a member for its view of the ticket.
 message AskStatus
-/// `vacant`: the ticket has lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that
-/// `inquires` sends it for such a ticket.
+/// The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
+/// lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that `inquires` sends it for such a
+/// ticket.
 message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false, lastOwned: int? = None)
 /// `lastOwned` is the sender's variable of that name. Only members of a registry send it.
 message RequestVote(term: int, reason: Reason, lastOwned: int? = None)
-/// For nobody: an owner gives the ticket away.
+/// A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
 message VoteFor(leader: Node?, term: int, offer: Offer? = None)
-/// `round` says which heartbeat is acknowledged. boothd has none, and says 0.
+/// The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
 message Heartbeat(term: int, validFor: duration, round: int)
+/// The owner announces the lease that a majority has acknowledged.
 message Update(term: int, validFor: duration)
 /// `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
 message Revoke(term: int, drained: bool)
@@ -58,53 +91,54 @@ message Rejected(result: Refusal, leader: Node?, term: int, validFor: duration)
 message Forward(command: Command, term: int)
 message Forwarded(command: Command, progress: Progress)
 
-/// `immediate`: although a site that does not answer may own it.
+/// An operator grants the ticket to this site. `immediate`: do not wait for an unreachable site that may own it.
 signal GrantTicket(immediate: bool)
 signal RevokeTicket
 /// Stop the resources, and let another site take over.
 signal ReleaseTicket
 signal Answered(result: Result)
 signal Declined(obstacle: Obstacle)
-/// The end of a revoke and of a release, also at a member that forwarded it.
+/// A revoke has completed. This signal and `HandedOver`, which ends a release, are also emitted at a member that forwarded the command.
 signal RevokeCompleted
 signal HandedOver
 /// The member is asked to exit, and does so after `MayExit`.
 signal ShutDown
 signal MayExit
-/// Into the CIB of this site: whether it may run what depends on the ticket. `awaited`: `SiteReported` is to follow this revocation.
+/// Grants or revokes the ticket in the CIB of this site. `awaited`: `SiteReported` must follow this revocation.
 signal WriteTicket(granted: bool, owner: Node?, term: int, validFor: duration, awaited: bool = false)
 /// To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
 signal DrainTicket(term: int, validFor: duration)
 /// The answer to the latest revocation or `DrainTicket`.
 signal SiteReported(status: SiteStatus)
-/// Every node of the site has been shut down for as long as a lease lasts, and nothing is active there.
+/// Every node of the site has been shut down for the length of a lease, and no resource is active there.
 signal SiteUnavailable
-/// At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
+/// At the member's start, the ticket is already granted in the CIB: by boothd, or by a member with another state folder.
 signal GrantFound(term: int, validFor: duration)
-/// To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
-/// `inUse`: the ticket had an owner, or was waiting for one. No other member may remember that.
+/// Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
+/// the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
 signal Resume(term: int, revoked: bool, revoking: bool, validFor: duration, inUse: bool = false)
 signal Elected(term: int, voters: set<Node>)
 
-/// From `Candidacy`. Not `willing`: an owner releases the ticket. Not `principal`: another partition may act for this site.
-/// `obstacle` is for operators.
+/// From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is
+/// not `principal`, another partition may act for this site. `obstacle` is shown to operators.
 signal Standing(offer: Offer?, value: int, willing: bool, principal: bool, obstacle: Obstacle? = None)
-/// To `Candidacy`, before an election; `byOperator` for a grant.
+/// Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant.
 signal Consult(byOperator: bool)
-/// `available`: the cluster of this site answers and could run resources, whatever else stands in the way.
+/// The answer of `Candidacy`. `available`: the cluster of this site answers and could run resources, regardless of other obstacles.
 signal Consulted(obstacle: Obstacle?, available: bool = true)
+/// The owner is renewing its lease, so `Candidacy` runs the `before-acquire-handler`.
 signal Renewing
-/// To `Forwarder`.
+/// Asks `Forwarder` to deliver a command to the owner, which is one of `owners`.
 signal Delegate(command: Command, owners: set<Node>, term: int)
 
-/// Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
-/// the last it saw, and so believes a captured one after a restart.
+/// Whether an authenticated datagram is recent enough. All values are in seconds. boothd also accepts an old datagram that is newer
+/// than the last one it saw, so it accepts a replayed one after a restart.
 fn recent(sent: int, now: int, maxtimeskew: int): bool = max(sent - now, now - sent) <= maxtimeskew
 
-/// How often an owner renews its lease: half way, unless that is said.
-fn renewalOf(said: duration, expire: duration): duration = if said > 0s then said else expire div 2
+/// The renewal interval: the configured one, or else half of the lease.
+fn renewalOf(configured: duration, expire: duration): duration = if configured > 0s then configured else expire div 2
 
-/// boothd starts only if all tries to reach a member end before the next renewal.
+/// boothd starts only if all retries to reach a member end before the next renewal.
 fn triesFit(timeout: duration, retries: int, renewal: duration): bool = timeout * (retries + 1) < renewal
 
 machine Ticket {
@@ -117,18 +151,20 @@ machine Ticket {
     retries: int = 10
     acquireAfter: duration = 0s
     keeps: Keeping = Booth
-    /// For `Registry`: no clock is off by more than one part in so many.
+    /// For `Registry`: the rate of each clock is accurate to one part in `drift`.
     drift: int = 100
-    /// For `Registry`: after so many heartbeats their numbers come again.
+    /// For `Registry`: heartbeat numbers wrap around at this value.
     rounds: int = 1_000_000_000
-    /// For `Registry`: the least time until a site asks again for a ticket whose lease was about to end.
+    /// For `Registry`: the minimum delay before a site asks again for a ticket whose lease was about to end.
     recheck: duration = 1s
     /// Whether a cluster answers with `SiteReported`.
     reports: bool = false
     /// Whether the stack has `Candidacy` and `Forwarder`.
     assisted: bool = false
+    /// Whether the member runs as a resource of its site's cluster; see `ticket/floating`.
     floating: bool = false
-    /// For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons always do; models of safety leave it out.
+    /// For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons set this; safety models do
+    /// not.
     inquires: bool = false
     /// The position of each site in booth.conf. Without it, the lower id wins a tie.
     positions: map<Node, int> = {}
@@ -149,57 +185,58 @@ machine Ticket {
   durable {
     leader: Node? = None
     term: int = 0
-    /// An operator took it back: nobody is to take it over.
+    /// An operator has revoked the ticket, so no site may take it over.
     revoked: bool = false
     /// The latest term that is known to have had an owner. With `revoked`, it is the term that the revoke ended. Failed elections raise
-    /// `term` but not this, so it tells whether a revoke came before or after a grant.
+    /// `term` but not this, so it determines whether a revoke came before or after a grant.
     lastOwned: int = -1
-    /// What the CIB says.
+    /// Whether the ticket is granted in the CIB of this site.
     granted: bool = false
     /// Resources that depend on the ticket may be active at this site.
     active: bool = false
-    /// A revoke waits for them to stop.
+    /// A revoke is waiting for the resources to stop.
     revoking: bool = false
-    /// For `Registry`: the owner lost the ticket, and an election is due, after a restart too.
+    /// For `Registry`: the ticket has lost its owner, and an election is due, even after a restart.
     vacant: bool = false
-    /// For `Registry`: no lease that this member promised is missing here. A first start looks like a lost state folder.
+    /// For `Registry`: the stored state covers every lease that this member has promised. A first start looks like a lost state folder.
     complete: bool = false
   }
   state {
-    /// The last term in which somebody owned it.
+    /// The latest term that had an owner, or may have had one. The next election uses a later term.
     committed: int = -1
     votedFor: Node? = None
     reason: Reason = TicketLost
-    /// What was sent to all, and who answered.
+    /// The outstanding request to all members. `acked` has the members that have acknowledged it.
     asked: Request? = None
     acked: set<Node> = {}
     retry: int = 0
     round: int = 0
-    /// Those of `acked` whose acknowledgement is `blank`.
+    /// The members of `acked` whose acknowledgement is `blank`.
     blanks: set<Node> = {}
-    /// An operator vouches that no other site owns the ticket.
+    /// An operator asserts, with `--immediate`, that no other site owns the ticket.
     forced: bool = false
-    /// `active` comes from before the start. The machine may have rebooted since, and then there is nothing left to protect.
+    /// `active` dates from before the start. The machine may have rebooted since, and then no resource is left to protect.
     unverified: bool = false
     /// A shutdown waits for the resources to stop.
     leaving: bool = false
+    /// The member has emitted `MayExit`.
     retired: bool = false
-    /// So does a release.
+    /// A release waits for the resources to stop.
     releasing: bool = false
-    /// As of the last `Standing`.
+    /// This variable and the next three are copied from the latest `CandidacyChanged`.
     offer: Offer? = None
     value: int = 0
     willing: bool = true
     principal: bool = true
-    /// A floating member has heard `Resume`.
+    /// A floating member has received `Resume`.
     resumed: bool = false
-    /// An election waits for `Consulted`.
+    /// An election waits for `EligibilityChecked`.
     consulting: bool = false
     /// The site that lost or released the ticket: an election does not wait for it.
     former: Node? = None
-    /// How many elections this site has left to a better bidder since the ticket had an owner.
+    /// The number of elections that this site has conceded to a higher bidder since the ticket last had an owner.
     deferred: int = 0
-    /// For `Registry`: the last term in which this member voted for another site, or won, and for whom.
+    /// For `Registry`: the last term in which this member voted for another site or won. `votedCandidate` is the site that it chose.
     spent: int = -1
     spentOn: Node? = None
     /// The term whose release is still being announced.
@@ -213,75 +250,79 @@ machine Ticket {
   state in Leader {
     /// A majority acknowledged a heartbeat.
     confirmed: bool = false
-    /// The sites that would take the ticket, and in which round they last said so.
+    /// The sites that would take the ticket, each with the round of its latest offer.
     takers: map<Node, int> = {}
-    /// The sites that want it back, and since which round.
+    /// The sites that ask for a fail-back, each with the round in which it began to ask.
     claims: map<Node, int> = {}
     /// For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
     unanswered: set<Node> = {}
   }
-  /// The owner's lease, as this member knows it; the owner's own.
+  /// The end of the owner's lease, as far as this member knows.
   timer expires = config.expire
-  /// From then on a site takes the ticket for lost.
+  /// For `Booth`: runs after the lease has expired. When it fires, a follower treats the ticket as lost.
   timer lost = config.acquireAfter
-  /// The end of an election, the next try to reach somebody.
+  /// The election timeout, and the interval between retransmissions.
   timer again = config.timeout
-  /// So that not all sites ask for votes at once.
+  /// A random delay before an election, so that the sites do not all ask for votes at once.
   timer delay = 0s .. min(1s, config.timeout)
   timer renew = config.renewalFreq
-  /// Until then a site that does not answer may own the ticket.
+  /// Delays a grant while a site that does not answer may still own the ticket.
   timer commit = config.expire + config.acquireAfter
-  /// Until then a site that gave the ticket back may still be stopping what ran there.
+  /// Delays a grant while the site at which the ticket was revoked may still be stopping its resources.
   timer stopping = config.acquireAfter
-  /// What the owner's lease comes to if the heartbeat is acknowledged.
+  /// The lease that the owner obtains if a majority acknowledges the current heartbeat.
   timer pledge = config.expire - 2 * config.expire div config.drift
-  /// A former owner was part of its own majority: until then it supports no other site, unless its resources have stopped.
+  /// A former owner was part of its own majority, so it supports no other site until this timer fires or its resources have stopped.
   timer hold = config.expire + config.acquireAfter
-  /// By then resources that cannot be observed count as stopped.
+  /// When this timer fires, resources that cannot be observed count as stopped.
   timer grace = config.acquireAfter
-  /// By then every lease that was promised before the start is over.
+  /// When this timer fires, every lease that was promised before the start has ended.
   timer amnesia = config.expire + config.acquireAfter
   /// The end of a grant from before the start.
   timer inherited = config.expire
-  /// A site that has released the ticket lets the others go first.
+  /// While this timer runs, a site that has released the ticket leaves the election to the other sites.
   timer abstain = config.timeout * (config.retries + 1) + config.timeout
+  /// The interval between announcements of a release.
   timer announce = config.timeout
-  /// A fail-back that brought the ticket back here is not tried again until then.
+  /// While this timer runs, a fail-back after which the ticket returned to this site is not tried again.
   timer damping = 5 * config.expire
   /// The next `AskStatus` of a site that knows of no owner.
   timer inquiry = config.timeout * (config.retries + 1)
 
+  include ticket/registry-rules
+
   fn members(): set<Node> = config.sites + config.arbitrators
   fn others(): set<Node> = config.sites + config.arbitrators - { self }
-  fn isMajority(some: set<Node>): bool = 2 * size(some) > size(members())
-  fn strict(): bool = config.keeps == Registry
-  fn isBlank(): bool = strict() and not complete
+  fn isMajority(voters: set<Node>): bool = 2 * size(voters) > size(members())
+  /// Whether this member may have forgotten a lease that it promised.
+  fn isBlank(): bool = discountsBlankMembers() and not complete
   fn isSite(): bool = self in config.sites
   /// Whether the ownership of this term is known to have ended.
   fn isOver(theirs: int): bool = if revoked then theirs <= lastOwned else theirs < committed
-  /// It neither votes, acknowledges nor stands.
+  /// A silent member does not vote, acknowledge or stand for election.
   fn isSilent(): bool = config.floating and not (resumed and principal)
+  /// Whether site `a` wins a tie against site `b`.
   fn precedes(a: Node, b: Node): bool =
     if a in keys(config.positions) and b in keys(config.positions) then config.positions[a] < config.positions[b]
     else a < b
 
   on start {
     if config.volatile or config.floating { forget() }
-    when not config.floating else "it waits for what the cluster knows"
+    when not config.floating else "a floating member waits for the state in its cluster"
     if leader is Some(_) or revoked or vacant and not isSite() { committed := term }
-    if strict() and leader == Some(self) { vacant := true }
+    if tracksVacancy() and leader == Some(self) { vacant := true }
     if isBlank() { arm amnesia }
     if granted or isBlank() and config.reports { active := true }
-    unverified := strict() and active and config.assisted
-    if strict() and active { arm hold }
-    if granted and not strict() { arm inherited } else if active { write(false) }
-    // How long ago it was given back nobody remembers.
-    if strict() and revoked { arm stopping }
+    unverified := waitsForStop() and active and config.assisted
+    if withholdsVoteWhileActive() and active { arm hold }
+    if granted and not revokesOldGrant() { arm inherited } else if active { write(false) }
+    // The time of the revoke is not stored.
+    if waitsAfterRevoke() and revoked { arm stopping }
     if leader is Some(_) and leader != Some(self) {
-      // How much was left of its lease nobody remembers.
+      // The remainder of the owner's lease is not stored, so a full lease is assumed.
       become Follower
-      if strict() { pledged := term }
-      arm expires for if strict() then config.expire + config.acquireAfter else config.expire
+      if guardsPromisedTerm() { pledged := term }
+      arm expires for if promiseCoversStop() then config.expire + config.acquireAfter else config.expire
     } else {
       arm again
       inquireLater()
@@ -303,10 +344,8 @@ machine Ticket {
 
   on amnesia { complete := true }
 
-  // ---------------------------------------------------------------- floating members
-
   on Resume(term: last, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse) {
-    when config.floating and not resumed else "it has its own state"
+    when config.floating and not resumed else "the member has its own state"
     resumed := true
     revoked := wasRevoked
     revoking := wasRevoking
@@ -320,7 +359,7 @@ machine Ticket {
     active := true
     if principal { speak() }
     if principal and validFor > 0s and not revoked {
-      // A member promises nothing to another site while its own has the grant, so nothing is forgotten.
+      // A member promises no lease to another site while its own site has the grant, so no promise was forgotten.
       recover()
       granted := true
       vacant := true
@@ -331,7 +370,8 @@ machine Ticket {
     }
   }
 
-  /// Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
+  /// Joins the protocol as a blank member. Without fencing, the member of another partition may have promised leases until it noticed
+  /// the split. A second `acquireAfter` covers that time.
   routine speak() {
     become Init
     complete := false
@@ -343,7 +383,7 @@ machine Ticket {
     inquireLater()
   }
 
-  /// It tells nobody: the principal partition may go on with the same lease.
+  /// Leaves the protocol without notifying the other members, because the principal partition may continue with the same lease.
   routine fallSilent() {
     become Init
     settle(None)
@@ -351,22 +391,20 @@ machine Ticket {
     write(false)
   }
 
-  // ---------------------------------------------------------------- bids
-
-  on Standing(offer: now, value: bid, willing: wants, principal: acts) {
+  on Standing(offer: newOffer, value: bid, willing: isWilling, principal: actsForSite) {
     let wasSilent = isSilent()
-    if now != offer and phase == Follower and armed(expires) { send AskStatus to leader ?? self }
-    offer := now
+    if newOffer != offer and phase == Follower and armed(expires) { send AskStatus to leader ?? self }
+    offer := newOffer
     value := bid
-    willing := wants
-    principal := acts
+    willing := isWilling
+    principal := actsForSite
     if isSilent() and not wasSilent {
       fallSilent()
     } else if wasSilent and not isSilent() {
       speak()
     }
     if phase == Leader and not willing { release() }
-    when now is Some(_) and wouldTake(now) and leader == None and not revoked else "it asks for nothing"
+    when newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked else "this site has no reason to start an election"
     vacant := true
     if phase == Init and not armed(again) { arm again }
     if phase == Follower and not armed(again) and not consulting { arm delay }
@@ -374,18 +412,19 @@ machine Ticket {
 
   routine ownOffer(): Offer? { return if armed(abstain) then None else offer }
 
-  /// A site has to claim the ticket at two renewals, so that a short contact moves nothing.
-  routine weigh(theirs: Offer?, peer: Node) {
-    when config.assisted and peer in config.sites else "it cannot own the ticket"
-    takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }
-    claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }
-    when get(claims, peer) ?? round != round and not armed(damping) and not releasing else "it stays here"
+  /// Records the offer of a site, and releases the ticket for a fail-back. The site must claim the ticket in two rounds, so that a
+  /// brief contact does not move it.
+  routine weigh(peerOffer: Offer?, peer: Node) {
+    when config.assisted and peer in config.sites else "bids are off, or the peer is not a site"
+    takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }
+    claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }
+    when get(claims, peer) ?? round != round and not armed(damping) and not releasing else "no fail-back is due"
     arm damping
     release()
   }
 
   routine release() {
-    when not releasing else "it is under way"
+    when not releasing else "a release is in progress"
     releasing := true
     drain()
   }
@@ -394,10 +433,10 @@ machine Ticket {
     if leader == None and not armed(again) { arm delay }
   }
   ignore abstain in Init, Candidate, Leader because "it is decided"
-  ignore damping in Init, Follower, Candidate, Leader because "it only measures the time"
+  ignore damping in Init, Follower, Candidate, Leader because "the timer only measures time"
 
   on announce {
-    when retry < config.retries else "the lease will expire for whoever has not heard"
+    when retry < config.retries else "the lease will expire at the members that missed the release"
     retry := retry + 1
     announceRelease()
   }
@@ -407,14 +446,13 @@ machine Ticket {
     if not leaving { arm announce }
   }
 
-  // ---------------------------------------------------------------- the cluster of this site
-
-  routine write(now: bool) {
+  /// Grants or revokes the ticket in the CIB of this site.
+  routine write(grant: bool) {
     when self in config.sites else "an arbitrator has no CIB"
-    granted := now
-    emit WriteTicket(granted: now, owner: leader, term: term, validFor: left(expires), awaited: active and not now)
+    granted := grant
+    emit WriteTicket(granted: grant, owner: leader, term: term, validFor: left(expires), awaited: active and not grant)
     cancel inherited
-    if now {
+    if grant {
       active := true
       unverified := false
       cancel grace
@@ -424,8 +462,9 @@ machine Ticket {
     }
   }
 
+  /// The resources cannot be observed. A registry allows `acquireAfter` for their stop.
   routine allowForStop() {
-    if not strict() { active := false } else if active and not armed(grace) { arm grace }
+    if not waitsForStop() { active := false } else if active and not armed(grace) { arm grace }
   }
 
   on SiteReported(status) {
@@ -440,7 +479,7 @@ machine Ticket {
     handOver()
   }
   on SiteUnavailable {
-    when strict() and mayRelease() else "no other site would take it"
+    when handsOverOnShutdown() and mayRelease() else "the ticket cannot be released to another site"
     release()
   }
   on grace {
@@ -459,9 +498,9 @@ machine Ticket {
       lastOwned := max(lastOwned, theirs)
       arm again
     }
-    when phase != Leader else "the next renewal replaces it"
+    when phase != Leader else "the next renewal replaces the grant"
     active := true
-    if strict() or leader is Some(_) and leader != Some(self) or revoked {
+    if revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked {
       write(false)
     } else {
       granted := true
@@ -469,8 +508,6 @@ machine Ticket {
     }
   }
   on inherited { write(false) }
-
-  // ---------------------------------------------------------------- what members know of each other
 
   on AskStatus from peer in Init, Follower, Leader {
     when not isSilent() else "another partition may act for this site"
@@ -481,59 +518,60 @@ machine Ticket {
       vacant: vacant and leader == None and committed >= 0,
       lastOwned: if config.inquires and vacant and leader == None and lastOwned >= 0 then Some(lastOwned) else None
     ) to peer
-    // Its acknowledgement will have its offer, long before the next renewal would.
-    if strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites {
+    // The site's acknowledgement will carry its offer, long before the next renewal.
+    if pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites {
       beat()
     }
   }
-  ignore AskStatus in Candidate because "an election will tell"
+  ignore AskStatus in Candidate because "an election is in progress"
 
-  on MyIndex(leader: owner, term: theirs, validFor, vacant: free, lastOwned: theirOwned) from peer in Init, Follower {
+  on MyIndex(leader: owner, term: theirs, validFor, vacant: isVacant, lastOwned: theirOwned) from peer in Init, Follower {
     when not isSilent() else "another partition may act for this site"
     // The owner of a grant that this site has missed is gone, so no heartbeat will report that grant.
-    if strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned {
+    if learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned {
       learnOfGrant(theirOwned ?? -1)
       skipTo(theirs)
       arm again
     }
     // A member without stored state learns here that an election is due.
-    if strict() and (free or owner == Some(self)) and phase == Init and committed < 0 and isSite() {
+    if tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite() {
       vacant := true
       skipTo(theirs)
       arm again
     }
-    when validFor > 0s and not isOver(theirs) else "it knows nothing of an owner"
-    when not armed(expires) else "there is a lease here"
+    when validFor > 0s and not isOver(theirs) else "the peer knows of no current owner"
+    when not armed(expires) else "this member already knows of a lease"
     match owner {
-      None => ignore "nobody owns it"
-      Some(one) where one == self => ignore "it is about an earlier life of ours"
+      None => ignore "the ticket has no owner"
+      Some(one) where one == self => ignore "the lease is that of an earlier incarnation of this member"
       Some(one) => follow(one, theirs, min(config.expire, validFor), peer)
     }
   }
-  ignore MyIndex in Candidate, Leader because "it comes too late"
+  ignore MyIndex in Candidate, Leader because "this member is a candidate or the owner"
 
   /// As far as this member knows, the ticket is revoked or was never granted.
   fn isIdle(): bool = leader == None and not vacant
 
   routine inquireLater() {
-    if config.inquires and strict() and isSite() { arm inquiry }
+    if config.inquires and learnsMissedGrants() and isSite() { arm inquiry }
   }
-  /// An arbitrator starts no election, and so would never tell a site that was cut off.
+  /// An arbitrator starts no election, so a site that was cut off would never learn of a grant from it without asking.
   on inquiry {
-    when isIdle() and not isSilent() else "it knows that the ticket is in use, or does not act for its site"
+    when isIdle() and not isSilent() else "the ticket is known to be in use, or this member does not act for its site"
     send AskStatus to others()
     arm inquiry
   }
 
-  /// With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
-  /// includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
+  /// Accepts `owner` and its lease, as reported by `source`. In a registry the lease is never shortened, and includes the time that the
+  /// owner needs to stop. The report of another follower already includes that time: if it were added again, two followers would
+  /// prolong a dead owner's lease for ever.
   routine follow(owner: Node, theirs: int, validFor: duration, source: Node) {
     let margin = if source == owner then config.acquireAfter else 0s
-    let promised = if strict() then max(left(expires), validFor + margin) else validFor
+    let promised = if promiseCoversStop() then max(left(expires), validFor + margin) else validFor
     let latest = if leader == Some(owner) then max(pledged, theirs) else theirs
     become Follower
     settle(Some(owner))
-    if strict() { pledged := latest }
+    if guardsPromisedTerm() { pledged := latest }
     if source == owner { cancel damping }
     revoked := false
     term := theirs
@@ -545,7 +583,7 @@ machine Ticket {
     exit()
   }
 
-  /// Whatever was under way here is over.
+  /// Sets the owner, and ends any election, request, lease and release in progress.
   routine settle(owner: Node?) {
     leader := owner
     votedFor := None
@@ -573,41 +611,41 @@ machine Ticket {
     cancel inquiry
   }
 
-  // ---------------------------------------------------------------- loss and elections
-
   on expires in Follower {
-    if strict() or config.acquireAfter == 0s { lose(TicketLost) } else { arm lost }
+    if promiseCoversStop() or config.acquireAfter == 0s { lose(TicketLost) } else { arm lost }
   }
   on lost in Follower { lose(TicketLost) }
   on expires in Leader {
-    if strict() and active { arm hold for max(left(hold), config.acquireAfter) }
+    if withholdsVoteWhileActive() and active { arm hold for max(left(hold), config.acquireAfter) }
     lose(Reacquire)
   }
-  ignore expires, lost in Init, Candidate because "nobody owns it"
-  ignore lost in Leader because "it is ours"
+  ignore expires in Init, Candidate because "no lease is running"
+  ignore lost in Init, Candidate because "no lease is running"
+  ignore lost in Leader because "this site is the owner"
 
+  /// The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
   routine lose(why: Reason) {
     let last = leader
     committed := term
     become Follower
     settle(None)
-    vacant := strict()
+    vacant := tracksVacancy()
     when isSite() else "an arbitrator only votes"
     write(false)
     reason := why
-    if strict() and last != Some(self) { former := last }
-    // The delay keeps rivals apart, and the only other site has none.
+    if electsEarly() and last != Some(self) { former := last }
+    // The delay separates rival candidates. With two sites, the remaining site has no rival.
     if former is Some(_) and size(config.sites) == 2 { elect(why) } else { arm delay }
   }
 
   on delay in Follower { elect(reason) }
   ignore delay in Init, Candidate, Leader because "it is decided"
 
-  /// A site that has to finish a revoke, or has the grant already, stands whatever it bids.
+  /// Starts an election, after an eligibility check. A site that has to finish a revoke, or already has the grant, skips the check.
   routine elect(why: Reason) {
-    when not retired and not isSilent() and isSite() else "it cannot own the ticket"
+    when not retired and not isSilent() and isSite() else "this member cannot own the ticket"
     when why == Admin or revoking or not armed(abstain) else "the other sites go first"
-    if config.assisted and not revoking and not (strict() and granted) {
+    if config.assisted and not revoking and not (renewsInheritedGrant() and granted) {
       when why == Admin or not consulting else "it has asked"
       reason := why
       consulting := true
@@ -617,11 +655,12 @@ machine Ticket {
     }
   }
 
-  /// A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
-  fn isStopping(): bool = strict() and active and reason == Reacquire
+  /// Whether this is a former owner whose resources may still be active. It reacquires the ticket regardless of its bid, and releases
+  /// it when they have stopped.
+  fn isStopping(): bool = reacquiresWhileActive() and active and reason == Reacquire
 
-  /// A member that has restarted without its cluster could neither run the service nor ever release the ticket. It lets the lease
-  /// expire, as if it had stayed down.
+  /// A member that has restarted without its cluster could neither run the service nor ever release the ticket. It therefore lets the
+  /// lease expire, as if it had stayed down.
   on Consulted(obstacle, available) {
     when consulting else "it is decided"
     consulting := false
@@ -635,13 +674,13 @@ machine Ticket {
           cancel commit
           reason := TicketLost
         }
-        if strict() and phase == Init and leader == Some(self) { leader := None }
+        if disownsWhenIneligible() and phase == Init and leader == Some(self) { leader := None }
         if vacant or phase == Follower and not revoked { arm again }
       }
     }
   }
 
-  /// A term is new when the one before had an owner.
+  /// Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.
   routine campaign(why: Reason) {
     consulting := false
     if committed >= term { term := term + 1 }
@@ -653,31 +692,31 @@ machine Ticket {
     reason := why
     cancel delay
     cancel expires
-    send RequestVote(term, reason: why, lastOwned: if strict() then Some(lastOwned) else None) to others()
+    send RequestVote(term, reason: why, lastOwned: if ordersByLastOwned() then Some(lastOwned) else None) to others()
     arm again
   }
 
-  /// That term may have had an owner, so the next election is for a later one.
+  /// Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
   routine skipTo(theirs: int) {
     term := max(term, theirs)
-    if strict() { committed := term }
+    if skipsContestedTerms() { committed := term }
   }
 
   on RequestVote(term: theirs, reason: why, lastOwned: theirOwned) from peer {
     when not isSilent() else "another partition may act for this site"
     let owned = armed(expires) and leader != Some(peer)
-    // A ticket that was given away may still look valid.
-    let givenAway = why == StepDown and leader != Some(self) and not strict()
+    // This member may still hold the lease of an owner that has released the ticket.
+    let givenAway = why == StepDown and leader != Some(self) and not honoursRunningLease()
     if revoked and theirOwned ?? -1 > lastOwned { learnOfGrant(theirOwned ?? -1) }
     // The candidate has missed the revoke. Without `lastOwned`, a former owner may also know of a later grant.
     let outdated =
       if theirOwned is Some(_) then why != Admin
-      else why == TicketLost or strict() and why == Reacquire and theirs <= committed
+      else why == TicketLost or ordersByLastOwned() and why == Reacquire and theirs <= committed
     if revoked and outdated {
-      send Rejected(result: YouOutdated, leader: None, term: if strict() then lastOwned else term, validFor: 0s) to peer
+      send Rejected(result: YouOutdated, leader: None, term: if ordersByLastOwned() then lastOwned else term, validFor: 0s) to peer
     } else if owned and not givenAway {
       reject(TermStillValid, peer)
-    } else if theirs < term or strict() and armed(expires) and theirs <= pledged {
+    } else if theirs < term or guardsPromisedTerm() and armed(expires) and theirs <= pledged {
       reject(TermOutdated, peer)
     } else if not armed(hold) {
       vote(peer, theirs)
@@ -701,34 +740,34 @@ machine Ticket {
     spentOn := Some(choice)
   }
 
-  /// Once in each term. Who waits for an election of its own lets this one end first.
+  /// Votes once in each term. A site that was waiting to start its own election lets this one end first.
   routine vote(peer: Node, theirs: int) {
     let newer = theirs > term
     if newer {
       term := theirs
       votedFor := None
     }
-    votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)
-    if strict() and theirs > spent and votedFor == Some(peer) { spend(peer) }
+    votedFor := if votesOncePerTerm() and theirs <= spent then spentOn else Some(votedFor ?? peer)
+    if votesOncePerTerm() and theirs > spent and votedFor == Some(peer) { spend(peer) }
     if not armed(expires) {
       leader := None
       cancel lost
     }
     let own = ownOffer()
-    // The owner that asks again is not outbid: that is for a fail-back to do.
+    // An owner that asks again is not outbid: only a fail-back takes the ticket from it.
     send VoteFor(leader: votedFor, term: term, offer: if armed(expires) then None else own) to peer
-    when phase == Follower or phase == Candidate and newer else "nothing else was under way"
-    when not armed(expires) else "its owner asks for it again"
+    when phase == Follower or phase == Candidate and newer else "this member has no election of its own to postpone"
+    when not armed(expires) else "the owner is reacquiring the ticket"
     become Follower
     cancel delay
     if self in config.sites { arm again }
   }
 
   on VoteFor(leader: choice, term: theirs, offer: rival) from peer in Candidate {
-    when choice is Some(_) and theirs == term else "it is not about this election"
+    when choice is Some(_) and theirs == term else "the vote is not for this election"
     votes := { peer: choice ?? peer } + votes
     let open = reason != Admin and not granted and not revoking and not isStopping()
-    // The better bidder may reach no majority, so this site defers only so often.
+    // The higher bidder may fail to reach a majority, so this site defers at most `retries` + 1 times.
     if open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries {
       deferred := deferred + 1
       votedFor := None
@@ -740,23 +779,24 @@ machine Ticket {
     }
   }
 
-  /// While one of these is silent, the election takes its time.
+  /// The members whose votes a candidate awaits until the election timeout, even if it has a majority.
   fn awaited(): set<Node> =
-    if not strict() then members() else if granted then {} else config.sites - { former ?? self }
+    if not electsEarly() then members() else if granted then {} else config.sites - { former ?? self }
   on VoteFor(leader: choice, term: theirs) from peer in Follower {
     when choice == None and leader == Some(peer) and theirs == term and theirs >= pledged else "the election is over"
     lose(StepDown)
   }
   ignore VoteFor in Init, Leader because "the election is over"
 
+  /// The number of votes for this site.
   fn mine(): int = size({ n for n, choice in votes where choice == self })
 
   on again in Candidate {
     if 2 * mine() > size(members()) {
       win()
     } else {
-      // Somebody else may have won, and will say so. After a tie the same term would end in the same way.
-      if 2 * mine() == size(votes) or strict() and mine() < size(votes) { committed := term }
+      // Another site may have won, and will then send a heartbeat. After a tie, the same term would have the same result.
+      if 2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes) { committed := term }
       become Follower
       votedFor := None
       arm delay
@@ -765,17 +805,17 @@ machine Ticket {
 
   on Rejected(result, leader: owner, term: theirs, validFor) from peer in Candidate {
     match owner {
-      _ where strict() and result == TermOutdated and theirs < term => ignore "it answers an earlier request"
-      None where strict() and result == YouOutdated and theirs < lastOwned => ignore "it was granted again since"
+      _ where ignoresStaleRejections() and result == TermOutdated and theirs < term => ignore "the rejection answers an earlier request"
+      None where ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned => ignore "the ticket was granted again after that revoke"
       Some(one) where one == self => {
-        when strict() and result == TermOutdated and theirs >= term else "it takes us for the owner, and will see"
+        when catchesUpOnTerm() and result == TermOutdated and theirs >= term else "the peer names this site as the owner"
         skipTo(theirs)
         campaign(reason)
       }
-      Some(one) where strict() and reason == StepDown and former == Some(one) => ignore "it has not heard of the release yet"
-      Some(_) where revoked and isOver(theirs) and result == TermStillValid => ignore "it has missed the revoke"
-      // Who rejects for the last moment of a lease is not asked again within the same moment.
-      Some(one) => follow(one, theirs, max(validFor, if strict() then config.recheck else config.timeout), peer)
+      Some(one) where ignoresStaleRejections() and reason == StepDown and former == Some(one) => ignore "the peer has not yet received the release"
+      Some(_) where revoked and isOver(theirs) and result == TermStillValid => ignore "the peer has missed the revoke"
+      // The minimum wait prevents a burst of elections during the last moments of a lease.
+      Some(one) => follow(one, theirs, max(validFor, if rechecksSoon() then config.recheck else config.timeout), peer)
       None => if result == YouOutdated {
         become Init
         settle(None)
@@ -794,26 +834,24 @@ machine Ticket {
       }
     }
   }
-  /// The peer drops the heartbeats of this term, since its own elections or a restart have taken it further. A confirmed owner holds
+  /// The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
   /// the only lease, so it can continue in a later term without an election.
   on Rejected(result, term: theirs) in Leader {
-    when strict() and confirmed and result == TermOutdated and theirs >= term else "it answers an earlier request"
+    when catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term else "the rejection answers an earlier request"
     when left(expires) > 0s else "the lease is over"
     skipTo(theirs + 1)
     lastOwned := term
     beat()
   }
-  ignore Rejected in Init, Follower because "nothing was asked"
-
-  // ---------------------------------------------------------------- the owner
+  ignore Rejected in Init, Follower because "this member has no request outstanding"
 
   routine win() {
-    // All sites have answered: none of them owns it.
+    // If all sites have answered, none of them owns the ticket.
     let safe = not armed(commit) or config.sites subset keys(votes)
     let waits = left(commit)
     let vouched = forced
     emit Elected(term, voters: { n for n, choice in votes where choice == self })
-    if strict() { spend(self) }
+    if votesOncePerTerm() { spend(self) }
     become Leader
     settle(Some(self))
     forced := vouched
@@ -821,12 +859,12 @@ machine Ticket {
     committed := term
     lastOwned := term
     if not safe { arm commit for waits }
-    arm expires for if strict() then config.expire - 2 * config.expire div config.drift else config.expire
+    arm expires for if timesLeaseFromHeartbeat() then config.expire - 2 * config.expire div config.drift else config.expire
     beat()
   }
 
   routine beat() {
-    if strict() {
+    if timesLeaseFromHeartbeat() {
       takers := { n: last for n, last in takers where last == round }
       round := (round + 1) mod config.rounds
       arm pledge
@@ -835,22 +873,23 @@ machine Ticket {
     say(OfHeartbeat, others())
   }
 
-  routine ask(what: Request) {
-    asked := Some(what)
+  /// Begins to collect acknowledgements for a request.
+  routine ask(request: Request) {
+    asked := Some(request)
     acked := { self }
     blanks := if isBlank() then { self } else {}
     retry := 0
     arm again
   }
 
-  routine say(what: Request, whom: set<Node>) {
-    match what {
+  routine say(request: Request, recipients: set<Node>) {
+    match request {
       OfHeartbeat => {
-        let valid = if strict() then config.expire else left(expires)
-        send Heartbeat(term, validFor: valid, round: round) to whom
+        let valid = if promisesFullLease() then config.expire else left(expires)
+        send Heartbeat(term, validFor: valid, round: round) to recipients
       }
-      OfUpdate => send Update(term, validFor: left(expires)) to whom
-      OfRevoke => send Revoke(term: if strict() then lastOwned else term, drained: strict()) to whom
+      OfUpdate => send Update(term, validFor: left(expires)) to recipients
+      OfRevoke => send Revoke(term: if ordersByLastOwned() then lastOwned else term, drained: waitsForStop()) to recipients
     }
   }
 
@@ -858,19 +897,19 @@ machine Ticket {
     if config.assisted { emit Renewing }
     beat()
   }
-  ignore renew in Init, Follower, Candidate because "it is not ours"
+  ignore renew in Init, Follower, Candidate because "this member is not the owner"
 
   on Ack(request, leader: owner, term: theirs, round: theirRound, blank, offer: rival) from peer in Init, Leader {
-    // An acknowledgement that comes after the majority has the offer of its site, too.
+    // An acknowledgement that arrives after the majority still carries the offer of its site.
     if phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round {
       weigh(rival, peer)
     }
-    when asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)
-      else "nobody waits for it"
-    when request != OfHeartbeat or owner == Some(self) and theirRound == round else "it is for another heartbeat"
-    when request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s else "the lease is over"
+    when asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)
+      else "no such acknowledgement is awaited"
+    when request != OfHeartbeat or owner == Some(self) and theirRound == round else "the acknowledgement is for another heartbeat"
+    when request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pledge) > 0s and left(expires) > 0s else "the lease is over"
     acked := acked + { peer }
-    if blank and strict() and not confirmed { blanks := blanks + { peer } }
+    if blank and discountsBlankMembers() and not confirmed { blanks := blanks + { peer } }
     unanswered := unanswered - { peer }
     if config.sites subset acked { cancel commit }
     if request == OfHeartbeat and isMajority(acked) {
@@ -886,20 +925,21 @@ machine Ticket {
       cancel again
     }
   }
-  ignore Ack in Follower, Candidate because "it is not ours"
+  ignore Ack in Follower, Candidate because "this member is not the owner"
 
-  /// A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
+  /// Whether no other site can hold a lease. A blank member may have promised one to a site that does not answer, so it does not count
+  /// towards the majority of a new owner.
   fn isSoleOwner(): bool = confirmed or forced or isMajority(acked - blanks) or config.sites subset acked
 
-  /// With one confirmed owner, no forgotten lease matters.
+  /// Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
   routine recover() {
-    complete := strict()
+    complete := discountsBlankMembers()
     cancel amnesia
   }
 
-  /// A majority takes this site for the owner, for another lease.
+  /// A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
   routine confirm() {
-    arm expires for if strict() then left(pledge) else config.expire
+    arm expires for if timesLeaseFromHeartbeat() then left(pledge) else config.expire
     cancel pledge
     confirmed := true
     forced := false
@@ -918,29 +958,28 @@ machine Ticket {
     }
   }
 
+  /// Grants the ticket in the CIB, unless the grant has to wait.
   routine commitTicket() {
-    when confirmed and not armed(commit) and not armed(stopping) else "another site may own it, or not have stopped yet"
-    when not revoking and not leaving and not releasing and not retired else "it is being handed over"
-    when not strict() or left(expires) > 0s else "the lease is over"
+    when confirmed and not armed(commit) and not armed(stopping) else "another site may own the ticket, or may still be stopping"
+    when not revoking and not leaving and not releasing and not retired else "the ticket is being handed over"
+    when not timesLeaseFromHeartbeat() or left(expires) > 0s else "the lease is over"
     if not granted { emit Answered(result: Success) }
     unanswered := {}
     write(true)
   }
 
   on commit in Leader { commitTicket() }
-  ignore commit in Init, Follower, Candidate because "it is not ours"
+  ignore commit in Init, Follower, Candidate because "this member is not the owner"
   on stopping in Leader { commitTicket() }
-  ignore stopping in Init, Follower, Candidate because "it is not ours"
+  ignore stopping in Init, Follower, Candidate because "this member is not the owner"
   ignore pledge in Init, Follower, Candidate, Leader because "the lease ends by itself"
-
-  // ---------------------------------------------------------------- those who follow it
 
   on Heartbeat(term: theirs, validFor, round: theirRound) from peer {
     when not isSilent() else "another partition may act for this site"
     let other = leader is Some(_) and leader != Some(peer)
     if isOver(theirs) {
-      if strict() { reject(TermOutdated, peer) }
-    } else if phase == Leader or strict() and other and armed(expires) {
+      if catchesUpOnTerm() { reject(TermOutdated, peer) }
+    } else if phase == Leader or honoursRunningLease() and other and armed(expires) {
       reject(TermStillValid, peer)
     } else if other and theirs < term {
       reject(TermOutdated, peer)
@@ -952,7 +991,7 @@ machine Ticket {
 
   on Update(term: theirs, validFor) from peer {
     when not isSilent() else "another partition may act for this site"
-    when not isOver(theirs) else "its term is over"
+    when not isOver(theirs) else "the term of the update is over"
     if leader is Some(_) and leader != Some(peer) {
       reject(TermStillValid, peer)
     } else {
@@ -975,22 +1014,22 @@ machine Ticket {
 
   on Revoke(term: theirs, drained) from peer in Init, Follower {
     when not isSilent() else "another partition may act for this site"
-    // Whoever has no owner, and knows of none since, may take a revoke from any site.
-    let unowned = strict() and leader == None and theirs >= lastOwned
-    when revoked or leader == Some(peer) or unowned else "it is not granted there"
-    when revoked or not strict() or unowned or theirs >= max(term, pledged) else "it was granted again since"
+    // A member that knows of no owner, and of no later grant, accepts a revoke from any site.
+    let unowned = ordersByLastOwned() and leader == None and theirs >= lastOwned
+    when revoked or leader == Some(peer) or unowned else "the sender is not the owner"
+    when revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, pledged) else "the ticket was granted again after that revoke"
     if not revoked {
       free(theirs)
-      if strict() and not drained { arm stopping }
+      if waitsAfterRevoke() and not drained { arm stopping }
       if revoking { handOver() }
     }
-    if strict() {
+    if ordersByLastOwned() {
       skipTo(theirs)
       lastOwned := max(lastOwned, theirs)
     }
     acknowledge(OfRevoke, 0, peer)
   }
-  ignore Revoke in Candidate, Leader because "it is not granted there"
+  ignore Revoke in Candidate, Leader because "this member is a candidate or the owner"
 
   routine free(last: int) {
     committed := last
@@ -1002,13 +1041,11 @@ machine Ticket {
     write(false)
   }
 
-  // ---------------------------------------------------------------- what takes too long
-
   on again in Init {
     if leader == Some(self) {
       elect(Reacquire)
     } else if asked == None and (vacant or revoking) {
-      // A former owner whose cluster was not ready asks for its own ticket as long as its resources may be active.
+      // A former owner whose cluster was not ready keeps trying to reacquire the ticket while its resources may be active.
       elect(if reason == Reacquire and armed(hold) then Reacquire else TicketLost)
     } else if config.floating and committed < 0 {
       send AskStatus to others()
@@ -1021,19 +1058,17 @@ machine Ticket {
   on again in Leader { repeat() }
 
   routine repeat() {
-    when asked is Some(what) else "everybody has answered"
+    when asked is Some(request) else "no request is outstanding"
     if retry < config.retries {
       retry := retry + 1
-      say(what, members() - acked)
+      say(request, members() - acked)
       arm again
     } else {
       asked := None
-      // Without a majority there is nothing to wait for.
-      if what == OfHeartbeat { beat() } else if what == OfRevoke and revoking { arm again }
+      // The retries are exhausted. A heartbeat or an unfinished revoke still needs its majority, so it starts again.
+      if request == OfHeartbeat { beat() } else if request == OfRevoke and revoking { arm again }
     }
   }
-
-  // ---------------------------------------------------------------- operators
 
   on GrantTicket(immediate) {
     if not isSite() {
@@ -1044,7 +1079,7 @@ machine Ticket {
       emit Answered(result: Overgrant)
     } else {
       emit Answered(result: More)
-      forced := immediate and strict()
+      forced := immediate and discountsBlankMembers()
       if immediate {
         cancel commit
         cancel stopping
@@ -1069,7 +1104,7 @@ machine Ticket {
   }
 
   routine revoke() {
-    when not revoking else "it is under way"
+    when not revoking else "a revoke is in progress"
     revoking := true
     drain()
   }
@@ -1091,9 +1126,9 @@ machine Ticket {
     }
   }
 
-  /// The sender asks again until it is completed.
+  /// The sender repeats the command until it has completed.
   on Forward(command, term: theirs) from peer {
-    when isSite() and not isSilent() else "it owns nothing"
+    when isSite() and not isSilent() else "this member cannot own the ticket"
     let ours = theirs >= committed and (leader == Some(self) or command == ToRevoke and leader == None and vacant)
     if ours and command == ToRevoke { revoke() } else if ours and mayRelease() { release() }
     let progress = match command {
@@ -1107,11 +1142,12 @@ machine Ticket {
   /// boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
   on ShutDown {
     leaving := true
-    if strict() and not config.floating and leader == Some(self) { drain() } else { exit() }
+    if handsOverOnShutdown() and not config.floating and leader == Some(self) { drain() } else { exit() }
   }
 
+  /// Asks the site to stop the resources of the ticket. The owner keeps renewing the lease meanwhile.
   routine drain() {
-    when not (strict() and armed(inherited)) else "the grant in the cluster has to be renewed first"
+    when not (renewsInheritedGrant() and armed(inherited)) else "the grant in the cluster has to be renewed first"
     if granted and config.reports {
       emit DrainTicket(term, validFor: left(expires))
     } else if granted {
@@ -1120,7 +1156,7 @@ machine Ticket {
     handOver()
   }
 
-  /// Completes whatever waited for the resources to stop.
+  /// Completes the revoke, release or shutdown that waited for the resources to stop.
   routine handOver() {
     when not active else "resources may still be active"
     cancel hold
@@ -1133,7 +1169,7 @@ machine Ticket {
       released := Some(term)
       announceRelease()
       if not leaving { arm abstain }
-      // A late copy of that message must not end a lease that this site gets afterwards.
+      // A late copy of the release must not end a lease that this site obtains afterwards.
       term := term + 1
       emit HandedOver
     }
@@ -1141,8 +1177,8 @@ machine Ticket {
       ask(OfRevoke)
       say(OfRevoke, others())
     }
-    // With `Registry` it succeeds once a majority knows, so that no election can undo it.
-    if revoked and not strict() { endRevoke(Success) }
+    // In a registry, the revoke succeeds only when a majority has acknowledged it.
+    if revoked and not revokesByMajority() { endRevoke(Success) }
     exit()
   }
 
@@ -1152,7 +1188,7 @@ machine Ticket {
     revoking := false
   }
 
-  /// The member may still wait for another ticket: it votes meanwhile, but stands in no election.
+  /// Allows the process to exit. It may still wait for another ticket: meanwhile this member votes, but stands in no election.
   routine exit() {
     when leaving else "no shutdown waits"
     leaving := false

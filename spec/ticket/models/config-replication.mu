@@ -28,7 +28,7 @@ type Step =
   | Storing(sender: Node)
   | Acknowledging(edits: set<int>)
 
-/// A site's CIB, and what `src/runtime/tickets/replication` does around the decisions.
+/// A site's CIB, and the steps that `src/runtime/tickets/replication` performs around the decisions.
 machine ReplicatingSite {
   config {
     sites: set<Node>

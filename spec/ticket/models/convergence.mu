@@ -1,5 +1,5 @@
-/// Members that miss a grant or a revoke, checked against `ticket/properties/convergence`. Nodes 1 and 2 are sites, and 3 is the arbitrator. Site 1
-/// owns the ticket when a search begins. Each event of a schedule happens at any time.
+/// Members that miss a grant or a revoke, checked against `ticket/properties/convergence`. Nodes 1 and 2 are sites, and 3 is the
+/// arbitrator. Site 1 owns the ticket when a search begins. Each event of a schedule happens at any time.
 
 use ticket/ticket: Ticket, GrantTicket, RevokeTicket, Renewing, Update
 use ticket/properties/convergence: TicketUse, agreeOnOwner, isServed

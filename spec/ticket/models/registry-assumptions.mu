@@ -7,7 +7,7 @@ use ticket/candidacy: Candidacy, Partition, PartitionIs
 use ticket/models/ticket: TicketRegistry
 use ticket/models/sites: SitesKill, SitesCut, SitesArbitratorWiped, Arbitrator
 
-/// The cluster counts the lease from long after the member did.
+/// The cluster starts to time the lease long after the member did.
 model SitesLateWrite of SitesKill {
   nodes here { lag: 3s }
   expect violated once in 14 steps
@@ -15,7 +15,7 @@ model SitesLateWrite of SitesKill {
 
 signal Replay
 
-/// Whoever can replay datagrams, or has booth's shared key, acknowledges in another member's name.
+/// An attacker who can replay datagrams, or has booth's shared key, acknowledges in another member's name.
 machine Forger {
   on Replay {
     for round in [0, 1] {
@@ -123,7 +123,7 @@ model SiteSplits {
   sometimes half: exists n in alive: n.principal and size(n.members) == 2
   expect holds, distinct 368
 }
-/// With fencing that reports success and does nothing, both do.
+/// If fencing reports success without effect, both partitions act for the site.
 model SiteSplitsUnfenced of SiteSplits {
   nodes { SiteNode { fencing: true } }
   expect violated onePrincipal in 1 steps

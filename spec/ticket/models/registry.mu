@@ -1,5 +1,5 @@
 /// The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
-/// clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1.
+/// clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1. `registry-floating` has the models with a floating member.
 
 use ticket/ticket: Ticket, GrantTicket, RevokeTicket, ReleaseTicket, RevokeCompleted, Elected, WriteTicket, Standing
 use ticket/bids: Bid
@@ -30,7 +30,7 @@ monitor Ownership {
     unwilling := if willing then unwilling - { node } else unwilling + { node }
   }
   on WriteTicket(granted, term) at node {
-    when granted else "it is revoked there"
+    when granted else "the ticket is revoked at that site"
     assert termsNeverDecrease: term >= latest
     assert neverToBidZero: node not in unwilling
     assert staysRevoked: not revoked
@@ -87,7 +87,7 @@ machine Successor {
   }
 }
 
-/// Notes a grant that is written within 5 s of an operator's asking for it.
+/// Records whether a grant is written within 5 s of the operator's request.
 machine Stopwatch {
   state {
     early: bool = false
@@ -97,7 +97,7 @@ machine Stopwatch {
     if not immediate { arm waited }
   }
   on WriteTicket(granted) { early := early or granted and armed(waited) }
-  on waited { ignore "it only measures the time" }
+  on waited { ignore "the timer only measures time" }
 }
 
 stack Bidder = Ticket, Candidacy, Forwarder, TicketWriter, CibWriter, Handler, FirstGrant, Stopwatch
@@ -108,7 +108,7 @@ const high: Bid = Bid(value: 2, failback: false)
 const low: Bid = Bid(value: 1, failback: false)
 const withdrawn: Bid? = Some(Bid(value: 0, failback: false))
 
-/// All members start without state, and nobody grants anything.
+/// All members start without state, and no operator grants the ticket.
 model RegistryElects {
   nodes first: 1 of Bidder {
     Ticket {
@@ -202,7 +202,7 @@ model RegistryWithdrawsEarly of RegistryElects {
   within unserved: (no n in here: n.running) and no n in there: n.running
   expect holds, distinct 40_070
 }
-/// Nobody bids, and an operator grants the ticket while the other site is down.
+/// No site bids, and an operator grants the ticket while the other site is down.
 model RegistryGrantWaits of RegistryElects {
   nodes first { Candidacy { initial: None } }
   nodes second { Candidacy { initial: None } }
@@ -262,7 +262,7 @@ model RegistryWithdrawsRestarts of RegistryWithdraws {
   sometimes moves: Ownership.restarted == { 1 } and exists m in first: m.Ticket.phase == Leader
   expect holds, distinct 49_057
 }
-/// Both sites bid 0: nobody gets the ticket.
+/// Both sites bid 0, so neither gets the ticket.
 model RegistryNoBids of RegistryWithdraws {
   nodes second { Candidacy { initial: withdrawn } }
   always unwanted: no n in there: n.running
@@ -283,7 +283,7 @@ model RegistryFailsBack of RegistryWithdraws {
   leadsTo relinquished: exists m in second: m.Candidacy.bid == reclaiming ~> exists n in there: n.running
   expect holds, distinct 52_464
 }
-/// Without it, the ticket stays.
+/// Without fail-back, the ticket stays at its owner.
 model RegistryStays of RegistryFailsBack {
   world {
     schedule {
@@ -295,7 +295,7 @@ model RegistryStays of RegistryFailsBack {
   sometimes moves: exists m in second: m.Candidacy.bidValue == 3
   expect holds, distinct 5_600
 }
-/// An operator at the arbitrator moves it to the lower bidder.
+/// An operator at the arbitrator moves the ticket to the lower bidder.
 model RegistryReleases of RegistryFailsBack {
   world {
     schedule {
@@ -316,7 +316,7 @@ model RegistryHandlerFails of RegistryFailsBack {
   expect holds, distinct 662_371
 }
 
-/// A revoke at the other site, which bids on.
+/// An operator revokes the ticket at the other site, which continues to bid.
 model RegistryRevokes of RegistryFailsBack {
   world {
     schedule {
@@ -423,7 +423,7 @@ model RegistryMoves of RegistryFailsBack {
 
 const lesser: Partition? = Some(Partition(members: { 2 }, configured: { 1, 2 }, quorate: true, fencing: false))
 const whole: Partition? = Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true))
-/// It finds itself in the smaller partition of its site, and later in the whole site again.
+/// The floating member is in the smaller partition of its site, and later in the whole site again.
 model RegistrySplits of RegistryMoves {
   world {
     reboots <= 0
@@ -488,7 +488,7 @@ model RegistryFloatsUnwarned of RegistryFloatsInMaintenance {
   expect holds, distinct 32_432
 }
 
-/// The owner is heard, and hears nothing. booth never fails over then.
+/// The owner's messages arrive, but it receives none. booth never fails over in that case.
 model RegistryDeafOwner of TicketRegistry {
   world {
     partitions <= 0

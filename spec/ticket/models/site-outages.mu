@@ -1,5 +1,5 @@
-/// A site whose cluster is down while its member runs: shut down, shut down in maintenance mode, or not started after a reboot. Nodes are
-/// numbered as in `sites`, and nobody bids.
+/// A site whose cluster is down while its member runs: shut down, shut down in maintenance mode, or not started after a reboot. Nodes
+/// are numbered as in `sites`, and no site bids.
 
 use cluster/properties: ActiveOnce
 use ticket/ticket: Ticket, ShutDown
@@ -173,7 +173,7 @@ model OutageAfterReboot of OutageRules {
   expect holds, distinct 12_808
 }
 
-/// The same while the other site has no cluster either. Nobody owns the ticket, and all members say so.
+/// The same while the other site has no cluster either. The ticket has no owner, and all members agree on that.
 model OutageEverywhere of OutageAfterReboot {
   world {
     schedule {

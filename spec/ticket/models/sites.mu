@@ -6,8 +6,10 @@ use ticket/cib-writer: TicketWriter, WriteCib, CibWritten, WriteOutcome, Shutdow
 use cluster/properties: ActiveOnce, Activated, Deactivated, PoweredOff
 use cluster/models/world: web
 
+/// The state of the ticket in a cluster: granted, in standby or revoked.
 type Wish = Run | Standby | Stop
-/// A call to the cluster's node, and its answer. `call` changes after each timeout, and so tells a late answer from the present one.
+/// A call to the cluster's node, and its answer. `call` changes after each timeout, and so distinguishes a late answer from the current
+/// one.
 message CibWrite(wish: Wish, validFor: duration, call: int)
 message CibStopped(call: int, stopped: bool = true)
 /// The node has shut down, and has recorded whether it left the service running.
@@ -81,9 +83,9 @@ machine SiteCluster {
     member: Node
     /// The longest stop. A stop that fails is one that outlasts the search.
     stop: duration = 1s
-    /// `loss-policy=fence`
+    /// Whether the constraint has `loss-policy=fence`.
     fences: bool = false
-    /// How long a write takes to arrive, without anybody knowing.
+    /// The delay of a write, of which neither the member nor the cluster is aware.
     lag: duration = 0s
   }
   durable {
@@ -246,7 +248,7 @@ model SitesKill {
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 1
   expect holds, distinct 24_163
 }
-/// It is paused for any time.
+/// The owner's member is paused for any length of time.
 model SitesPause of SitesKill {
   nodes first { TicketWriter { retry: 2s, nodeRefresh: 3s }, CibWriter { timeout: 30s } }
   world {
@@ -258,7 +260,7 @@ model SitesPause of SitesKill {
   within early: (forall n in first: n.term == 0) and forall n in second: n.term <= 1
   expect holds, distinct 488_930
 }
-/// It gets SIGTERM, and the stop may outlast `expire` and `acquire-after` together.
+/// The owner's member gets SIGTERM, and the stop may outlast `expire` and `acquire-after` together.
 model SitesShutdown of SitesKill {
   nodes here { stop: 8s }
   world {
@@ -353,7 +355,7 @@ model SitesArbitratorWiped of SitesKill {
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 2
   expect holds, distinct 268_917
 }
-/// The other site's member loses its state folder, and nobody else knows the lease.
+/// The other site's member loses its state folder, and no other follower knows the lease.
 model SitesFollowerWiped of SitesKill {
   nodes second { Ticket { volatile: true } }
   world {
@@ -372,7 +374,7 @@ model SitesSlowStop of SitesCut {
   nodes here { stop: 8s }
   expect violated once in 27 steps
 }
-/// `loss-policy=fence` covers that.
+/// `loss-policy=fence` makes such a slow stop safe.
 model SitesSlowStopFenced of SitesCut {
   nodes here { stop: 8s, fences: true }
   world {

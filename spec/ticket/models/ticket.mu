@@ -1,11 +1,11 @@
-/// Two sites and an arbitrator, with clocks: site 1 owns the ticket when a search begins, and is then cut off. What `granted` says is
-/// what stands in the CIB of a site, and so what it runs.
+/// Two sites and an arbitrator, with clocks. Site 1 owns the ticket when a search begins, and is then cut off. A site with `granted`
+/// has the ticket in its CIB, and so runs the service.
 
 use ticket/ticket: Ticket, GrantTicket, RevokeTicket
 use ticket/properties/captures: GrantsApart
 use ticket/stacks: TicketMember
 
-/// An operator gives the ticket to this site as soon as it is up.
+/// An operator grants the ticket to this site as soon as it is up.
 machine Operator {
   on start { emit GrantTicket(immediate: true) }
 }
@@ -13,7 +13,7 @@ machine Operator {
 stack Tickets = Ticket
 stack Granted = Ticket, Operator
 
-/// What `muster conform` checks the traces of members against.
+/// `muster conform` checks the traces of members against this model.
 model TicketRecorded {
   nodes 3 of Tickets { sites: { 1, 2 }, arbitrators: { 3 } }
   world {
@@ -27,7 +27,7 @@ model MemberRecorded of TicketRecorded {
   nodes 3 of TicketMember { Ticket { sites: { 1, 2 }, arbitrators: { 3 }, assisted: true } }
 }
 
-/// For scenarios: nobody has it yet.
+/// For scenarios: the ticket is not granted yet.
 model TicketGiven {
   nodes sites: 2 of Tickets {
     sites: { 1, 2 },
@@ -54,7 +54,7 @@ model TicketGiven {
   always oneOwner: no a, b in alive: a != b and a.granted and b.granted
 }
 
-/// A majority acknowledges a heartbeat, and the owner has another lease. The network fails before the update that would tell so:
+/// A majority acknowledges a heartbeat, which extends the owner's lease. The network fails before the update announces that lease, so
 /// the other site takes the ticket over while the owner still has it.
 model TicketLostUpdate {
   nodes first: 1 of Granted {
@@ -79,19 +79,19 @@ model TicketLostUpdate {
   within early: forall n in nodes: n.term <= 1
   expect violated oneOwner in 19 steps
 }
-/// Sites that wait with `acquire-after` make it rarer. Here the heartbeat overtakes the update before it.
+/// `acquire-after` makes the violation rarer. Here the heartbeat overtakes the preceding update.
 model TicketWaits of TicketLostUpdate {
   nodes first { Ticket { acquireAfter: 2s } }
   nodes others { acquireAfter: 2s }
   expect violated oneOwner in 31 steps
 }
-/// The same world; a promise that is kept.
+/// The registry keeps the invariant under the same faults.
 model TicketRegistry of TicketLostUpdate {
   nodes first { Ticket { acquireAfter: 1s, keeps: Registry, drift: 1_000, rounds: 2 } }
   nodes others { acquireAfter: 1s, keeps: Registry, drift: 1_000, rounds: 2 }
   expect holds, distinct 356_982
 }
-/// A member dies and is back at once. Renewals are few, so that much depends on each.
+/// A member crashes and restarts at once. Renewals are infrequent, so each one matters.
 model TicketRegistryReboot of TicketRegistry {
   nodes first { Ticket { expire: 5s, renewalFreq: 3s } }
   nodes others { expire: 5s, renewalFreq: 3s }
@@ -119,7 +119,7 @@ model TicketRegistryDrift of TicketRegistry {
   within early: forall n in nodes: n.term <= 1 and n.round <= 2 and (n.granted implies n.id == 1)
   expect holds, distinct 372_243
 }
-/// Clocks that are worse than stated.
+/// The clocks drift by more than the configured bound.
 model TicketRegistryLoose of TicketRegistryDrift {
   nodes first { Ticket { drift: 1_000 } }
   nodes others { drift: 1_000 }

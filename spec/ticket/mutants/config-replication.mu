@@ -1,4 +1,4 @@
-/// Faults with which replication overwrites what it must not.
+/// Faults with which replication overwrites a copy that it must preserve.
 
 use ticket/config-replication: ConfigReplica
 use ticket/models/config-replication: ConfigDirection, ConfigForced, ConfigTwoSites
@@ -33,7 +33,7 @@ mutant AnySiteSends of ConfigReplica on ConfigDirection {
   caught by onlyOwnerSends
 }
 
-/// The owner's running resources are reconfigured by a site that has not heard of the grant.
+/// A site that does not know of the grant reconfigures the owner's running resources.
 mutant OwnerReceives of ConfigReplica on ConfigDirection {
   change `owner ?? sender != sender` to `false`
   caught by ownerKeepsItsCopy

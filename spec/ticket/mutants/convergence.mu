@@ -1,5 +1,5 @@
-/// Faults with which members disagree for good, or the service runs nowhere although a site could run it; and two with which it runs twice
-/// during an upgrade.
+/// Faults with which members disagree permanently, or the service runs nowhere although a site could run it. With two others, the
+/// service runs at both sites during an upgrade.
 
 use ticket/ticket: Ticket
 use ticket/candidacy: Candidacy
@@ -13,14 +13,14 @@ use ticket/models/convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedG
 /// A site that has missed a revoke takes the term of its own election for revoked, and drops the heartbeats of the next owner.
 mutant RevokesOwnTerm of Ticket on ConvergesAfterMissedRevoke {
   change `lastOwned := max(lastOwned, theirs) skipTo(theirs)` to `skipTo(theirs) lastOwned := term`
-  change `if strict() { reject(TermOutdated, peer) }` to `ignore "its term is over"`
+  change `if catchesUpOnTerm() { reject(TermOutdated, peer) }` to `ignore "its term is over"`
   caught by agreed
 }
 
 /// A member that restarts takes the term in which it last voted for revoked.
 mutant RevokesVotedTerm of Ticket on ConvergesAfterRestart {
   change `if revoked then theirs <= lastOwned` to `if revoked then theirs <= committed`
-  change `if strict() { reject(TermOutdated, peer) }` to `ignore "its term is over"`
+  change `if catchesUpOnTerm() { reject(TermOutdated, peer) }` to `ignore "its term is over"`
   caught by agreed
 }
 
@@ -38,7 +38,7 @@ mutant StaysRevoked of Ticket on ConvergesAfterSiteMissedGrant {
 
 /// A site asks the other members only at its start.
 mutant AsksOnlyAtStart of Ticket on ConvergesAfterSiteCutOff {
-  change `config.inquires and strict() and isSite()` to `false`
+  change `config.inquires and learnsMissedGrants() and isSite()` to `false`
   caught by served
 }
 
@@ -72,9 +72,9 @@ mutant StandsWithoutCluster of Candidacy on OutageAfterReboot {
   caught by served
 }
 
-/// A rebooted owner that stands in no election goes on naming itself as the owner.
+/// A rebooted owner that stands in no election continues to name itself as the owner.
 mutant NamesItself of Ticket on OutageEverywhere {
-  change `if strict() and phase == Init and leader == Some(self) { leader := None }` to ``
+  change `if disownsWhenIneligible() and phase == Init and leader == Some(self) { leader := None }` to ``
   caught by agreed
 }
 

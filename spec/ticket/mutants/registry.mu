@@ -7,7 +7,7 @@ use ticket/models/registry: RegistryElects, RegistryWithdraws, RegistryWithdraws
   RegistryFloatsInMaintenance, RegistryFloatsAlone, RegistryFloatsUnwarned
 use ticket/models/registry-assumptions: SiteSplits
 
-/// Whoever asks first wins.
+/// The first site to ask for votes wins, regardless of the bids.
 mutant IgnoresBids of Ticket on RegistryElects {
   change `outbids(rival, offer, precedes(peer, self))` to `false`
   caught by highestWins
@@ -15,7 +15,7 @@ mutant IgnoresBids of Ticket on RegistryElects {
 
 /// A member forgets its vote when the lease of the last owner ends.
 mutant VotesTwice of Ticket on RegistrySplits {
-  change `strict() and theirs <= spent` to `false`
+  change `votesOncePerTerm() and theirs <= spent` to `false`
   caught by oneWinnerPerTerm
 }
 
@@ -39,19 +39,19 @@ mutant GrantsToZero of Ticket on RegistryWithdrawsEarly {
 
 /// A higher bid takes the ticket without `--failback`.
 mutant FailsBackUnasked of Ticket on RegistryStays {
-  change `reclaims(theirs, value)` to `outbids(theirs, offer, false)`
+  change `reclaims(peerOffer, value)` to `outbids(peerOffer, offer, false)`
   caught by stays
 }
 
-/// A revoke succeeds when the owner alone knows of it: the others take the ticket for lost.
+/// A revoke succeeds when only the owner knows of it, so the other members treat the ticket as lost.
 mutant RevokesAlone of Ticket on RegistryRevokesCut {
-  change `if revoked and not strict() { endRevoke(Success) }` to `if revoked { endRevoke(Success) }`
+  change `if revoked and not revokesByMajority() { endRevoke(Success) }` to `if revoked { endRevoke(Success) }`
   caught by staysRevoked
 }
 
-/// The successor believes a member that has not heard of the release yet, and waits out the lease.
+/// The successor believes a member that has not received the release yet, and waits for the lease to expire.
 mutant FollowsFormerOwner of Ticket on RegistryReleases {
-  change `strict() and reason == StepDown and former == Some(one)` to `false`
+  change `ignoresStaleRejections() and reason == StepDown and former == Some(one)` to `false`
   caught by relinquished
 }
 
@@ -85,7 +85,7 @@ mutant SilentInMaintenance of Candidacy on RegistryFloatsInMaintenance, Registry
   caught by once
 }
 
-/// It goes by the last survey alone, which may be from before maintenance mode.
+/// A floating member relies on the last survey alone, which may predate maintenance mode.
 mutant IgnoresShutdownRecord of Candidacy on RegistryFloatsUnwarned {
   change `if leftActive { unrivalled := true }` to ``
   caught by once

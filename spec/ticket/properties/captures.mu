@@ -1,12 +1,12 @@
-/// What a capture of booth may show of one ticket: never two owners. A site owns it from the moment in which a majority has
-/// acknowledged its heartbeat, for a whole lease, or until it gives it back. Times are those of the capture.
+/// The invariant for a packet capture of booth: a ticket never has two owners. A site owns it from the moment at which a majority has
+/// acknowledged its heartbeat, for a whole lease or until it gives the ticket up. Times are those of the capture.
 
 use ticket/ticket: WriteTicket, DrainTicket
 
-/// First of all: how many members speak in the capture, and the longest lease that is told in it; none of a manual ticket.
+/// The first signal: the number of members that send in the capture, and the longest lease in it. A manual ticket has no lease.
 signal TicketWatched(members: int, lease: duration?)
 signal HeartbeatSent
-/// Heard at the member that acknowledges.
+/// Emitted at the member that acknowledges.
 signal HeartbeatAcked(owner: Node, time: duration)
 signal TicketGivenBack
 
@@ -15,7 +15,7 @@ monitor TicketLaws {
     members: int = 0
     lease: duration? = None
     acked: map<Node, set<Node>> = {}
-    /// Until when; without an end for a manual ticket.
+    /// The end of each owner's lease, or `None` for a manual ticket.
     owners: map<Node, duration?> = {}
   }
 
@@ -51,7 +51,7 @@ monitor GrantsApart {
   on DrainTicket(validFor) at node { until[node] := now + validFor }
   on WriteTicket(granted, validFor) at node {
     until := until - { node }
-    when granted else "it is revoked there"
+    when granted else "the ticket is revoked at that site"
     assert oneOwner: forall _, end in until: end <= now
     until[node] := now + validFor
   }

@@ -1,10 +1,10 @@
-/// The liveness guarantee of tickets: once faults end, all members agree on the owner, and the service runs at one site if any site
-/// can run it. That it never runs at two is `ActiveOnce` in `promises`.
+/// The liveness guarantee of tickets: once faults end, all members agree on the owner, and the service runs at one site if any site can
+/// run it. `ActiveOnce` in `cluster/properties` states that it never runs at two.
 ///
 /// Assumptions:
 ///
 /// - A majority of the members is up and connected. Other members, and the clusters of sites, may stay down. For a manual ticket all
-///   members are up, since they believe only what a site says about itself.
+///   members are up, since they believe only a site's report about itself.
 /// - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its conditions pass.
 /// - The ticket is in use: a grant has succeeded, and no revoke was requested since. A manual ticket never fails over.
 /// - No owner has to keep the ticket for safety. It has to while its resources may be active and it cannot see them stop: its cluster

@@ -1,9 +1,9 @@
-/// How a ticket is given, lost and taken back.
+/// How a ticket is granted, lost and revoked.
 
 use ticket/ticket: GrantTicket, RevokeTicket, ShutDown, GrantFound
 use ticket/models/ticket: TicketGiven
 
-scenario "a ticket is given, taken back, and given to the other site" on TicketGiven {
+scenario "a ticket is granted, revoked, and granted to the other site" on TicketGiven {
   settle for 2s
   expect no n in nodes: n.granted
   run GrantTicket(immediate: false) at 1
@@ -17,7 +17,7 @@ scenario "a ticket is given, taken back, and given to the other site" on TicketG
   expect 2.granted and 1.leader == Some(2) and 2.term == 1
 }
 
-scenario "who renews keeps it; who is cut off loses it to the other site, and follows it in the end" on TicketGiven {
+scenario "an owner keeps the ticket until it is cut off, and then follows the new owner" on TicketGiven {
   run GrantTicket(immediate: false) at 1
   settle for 30s
   expect 1.granted and 1.term == 0
@@ -29,7 +29,7 @@ scenario "who renews keeps it; who is cut off loses it to the other site, and fo
   expect 2.granted and 1.phase == Follower and 1.leader == Some(2)
 }
 
-scenario "a grant waits for a site that does not answer, unless it is to be had at once" on TicketGiven {
+scenario "a grant without --immediate waits for a site that does not answer" on TicketGiven {
   crash 2
   run GrantTicket(immediate: false) at 1
   settle for 5s
