@@ -5,16 +5,16 @@ use satellite/placement: Room, withRoom
 use satellite/messages: Known, parentOf
 
 /// The reason to refuse a command, if any. `present` lists the parents on this ring, including those without capacity.
-fn objection(steering: Steering, known: map<Node, Known>, room: Room, drained: set<Node>, present: set<Node>): text? {
-  return match steering {
+fn objection(command: Steering, known: map<Node, Known>, loads: Room, drained: set<Node>, present: set<Node>): text? {
+  return match command {
     MoveSatellite(s, _) where get(known, s) == None => Some("there is no such satellite")
     MoveSatellite(s, _) where not known[s].whose is Held(_, _) => Some("the satellite has no parent now")
     MoveSatellite(s, p) where parentOf(known[s].whose) == Some(p) => None
-    MoveSatellite(_, p) where p not in keys(room.capacity) => Some("that node is not a parent on this ring")
+    MoveSatellite(_, p) where p not in keys(loads.capacity) => Some("that node is not a parent on this ring")
     MoveSatellite(_, p) where p in drained => Some("that parent is drained")
-    MoveSatellite(_, p) where withRoom(room, { p }) == {} => Some("that parent is full")
+    MoveSatellite(_, p) where withRoom(loads, { p }) == {} => Some("that parent is full")
     DrainParent(p) where p not in present => Some("that node is not a parent on this ring")
-    DrainParent(p) where keys(room.capacity) - drained subset { p } => Some("there is no other parent")
+    DrainParent(p) where keys(loads.capacity) - drained subset { p } => Some("there is no other parent")
     _ => None
   }
 }

@@ -1,4 +1,4 @@
-/// The entries of a parent's event log (its *news*), and the index of process groups that determines their recipients. A satellite
+/// The entries of a parent's event log (its replay buffer), and the index of process groups that determines their recipients. A satellite
 /// receives only the traffic of groups in which it has a process, so its cost depends on the size of those groups, not of the cluster.
 
 use totem/types: Ring, GroupPid, Payload
@@ -9,7 +9,7 @@ type Directory = { byNode: Processes, byGroup: map<text, set<Node>> }
 
 /// An event for satellites.
 type News =
-  // A delivered message and its recipients. `number` and `born` form its `Stamp` if a satellite sent it.
+  // A delivered message and its recipients. `number` and `firstEpoch` form its `MessageId` if a satellite sent it.
   | Said(payload: Payload, from: Node, number: int, born: Place?, audience: set<Node>)
   // The parents have completed their state exchange on a ring.
   | Installed(ring: Ring, members: set<Node>, directory: Directory)
@@ -18,15 +18,15 @@ type News =
 /// An event with its sequence number.
 type Entry = { place: Place, news: News }
 
-fn groupsOf(own: set<GroupPid>): set<text> = { p.group for p in own }
+fn groupsOf(processes: set<GroupPid>): set<text> = { p.group for p in processes }
 fn ownIn(directory: Directory, node: Node): set<GroupPid> = get(directory.byNode, node) ?? {}
 fn nodesIn(directory: Directory, group: text): set<Node> = get(directory.byGroup, group) ?? {}
 
 /// Replaces a node's processes.
-fn withOwn(directory: Directory, node: Node, own: set<GroupPid>): Directory {
-  if own == ownIn(directory, node) { return directory }
+fn withOwn(directory: Directory, node: Node, processes: set<GroupPid>): Directory {
+  if processes == ownIn(directory, node) { return directory }
   var result = directory
-  for group in groupsOf(ownIn(directory, node)) - groupsOf(own) {
+  for group in groupsOf(ownIn(directory, node)) - groupsOf(processes) {
     let rest = nodesIn(directory, group) - { node }
     if rest == {} {
       result.byGroup := result.byGroup - { group }
@@ -34,8 +34,8 @@ fn withOwn(directory: Directory, node: Node, own: set<GroupPid>): Directory {
       result.byGroup[group] := rest
     }
   }
-  for group in groupsOf(own) { result.byGroup[group] := nodesIn(directory, group) + { node } }
-  if own == {} { result.byNode := result.byNode - { node } } else { result.byNode[node] := own }
+  for group in groupsOf(processes) { result.byGroup[group] := nodesIn(directory, group) + { node } }
+  if processes == {} { result.byNode := result.byNode - { node } } else { result.byNode[node] := processes }
   return result
 }
 
@@ -46,18 +46,19 @@ fn processesIn(directory: Directory, groups: set<text>): Processes {
   return { n: within(directory.byNode[n], groups) for n in nodes }
 }
 
-/// The processes that are in these groups. Usually that is all of them, and returning `own` itself lets logged snapshots share the set.
-fn within(own: set<GroupPid>, groups: set<text>): set<GroupPid> =
-  if forall p in own: p.group in groups then own else { p for p in own where p.group in groups }
+/// The processes that are in these groups. Usually that is all of them, and returning `processes` itself lets logged snapshots share the
+/// set.
+fn within(processes: set<GroupPid>, groups: set<text>): set<GroupPid> =
+  if forall p in processes: p.group in groups then processes else { p for p in processes where p.group in groups }
 
-/// Partitions satellites by their sets of groups, so that each distinct `Roster` is built and encoded once.
+/// Partitions satellites by their sets of groups, so that each distinct `GroupSnapshot` is built and encoded once.
 fn byGroups(directory: Directory, satellites: set<Node>): map<set<text>, set<Node>> {
-  var alike: map<set<text>, set<Node>> = {}
+  var partition: map<set<text>, set<Node>> = {}
   for s in satellites {
     let groups = groupsOf(ownIn(directory, s))
-    alike[groups] := (get(alike, groups) ?? {}) + { s }
+    partition[groups] := (get(partition, groups) ?? {}) + { s }
   }
-  return alike
+  return partition
 }
 
 fn groupOf(payload: Payload): text? = match payload {
@@ -72,26 +73,26 @@ fn groupOf(payload: Payload): text? = match payload {
 fn carried(payload: Payload): bool = groupOf(payload) is Some(_) or payload is Note(_)
 
 /// The payload size of an event, in bytes. Events without a body count as 0.
-fn weightOf(news: News): int = match news {
+fn weightOf(event: News): int = match event {
   Said(GroupMcast(_, _, _, bytes), _, _, _, _) => bytes
   Said(GroupFragment(_, _, _, _, bytes), _, _, _, _) => bytes
   _ => 0
 }
 
-/// The number of entries up to and including `place`, by binary search.
-fn countUpTo(news: list<Entry>, place: Place): int {
+/// The number of entries up to and including `sequence`, by binary search.
+fn countUpTo(entries: list<Entry>, sequence: Place): int {
   var low = 0
-  var high = size(news)
+  var high = size(entries)
   while low < high limit 64 {
     let middle = (low + high) div 2
-    if earlier(place, news[middle].place) { high := middle } else { low := middle + 1 }
+    if earlier(sequence, entries[middle].place) { high := middle } else { low := middle + 1 }
   }
   return low
 }
 
 /// Whether the satellite is a recipient of the event.
-fn isFor(news: News, satellite: Node): bool = match news {
+fn isFor(event: News, satellite: Node): bool = match event {
   Said(_, _, _, _, audience) => satellite in audience
   Installed(_, _, _) => true
-  Introduced(whom, _, _, _) => whom == satellite
+  Introduced(joiner, _, _, _) => joiner == satellite
 }

@@ -4,21 +4,21 @@
 use totem/types: Ring, GroupPid
 use satellite/satellite: Place, Saying, Debt, Steering, earlier
 
-/// The owner of a satellite. It starts without one (`Nobodys`), is assigned to a parent (`Due`), is claimed by that parent (`Claimed`),
-/// and is held once it has accepted (`Held`). `bond` is the sequence number of the claim.
+/// The owner of a satellite. It starts without one (`NoParent`), is assigned to a parent (`AssignedTo`), is claimed by that parent
+/// (`Claimed`), and is held once it has accepted (`Held`). `epoch` is the sequence number of the claim.
 type Whose = Nobodys | Claimed(parent: Node, bond: Place) | Held(parent: Node, bond: Place) | Due(parent: Node)
 
 /// A satellite's entry in the replicated table.
 ///
 /// - `tried`: the parents that have failed to reach it since it last had one.
-/// - `life`, `born`: its incarnation (see `Debt`).
-/// - `told`: the number of its last delivered message in this incarnation.
-/// - `own`: its processes that are in groups.
+/// - `incarnation`, `firstEpoch`: its incarnation (see `OutboxState`).
+/// - `deliveredUpTo`: the number of its last delivered message in this incarnation.
+/// - `processes`: its processes that are in groups.
 /// - `gone`: it is unreachable, has shut down or was given up without quorum, and its processes have left their groups.
 type Known = { whose: Whose, tried: set<Node>, life: int, told: int, own: set<GroupPid>, gone: bool, born: Place? }
 
-/// The value of `Known.told` for a satellite that sends no `Owes` and whose count the parents have lost. Its next message is accepted
-/// with any number.
+/// The value of `SatelliteEntry.deliveredUpTo` for a satellite that sends no `OutboxReport` and whose count the parents have lost. Its
+/// next message is accepted with any number.
 const uncounted: int = -1
 
 /// The replicated state, or one part of it during a transfer.
@@ -27,10 +27,10 @@ type Knowledge = { known: map<Node, Known>, prefers: map<Node, list<Node>>, drai
 /// A parent's report in the state exchange.
 ///
 /// - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
-/// - `heard`: the sequence number of the latest event that it logged or missed.
-/// - `keeps`: the satellites with which it has an open session.
+/// - `lastEventAt`: the sequence number of the latest event that it logged or missed.
+/// - `openSessions`: the satellites with which it has an open session.
 /// - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
-/// - `lead`: the offset that it adds to ring sequence numbers.
+/// - `ringOffset`: the offset that it adds to ring sequence numbers.
 type Stance = {
   quorate: bool,
   at: Place,
@@ -42,19 +42,21 @@ type Stance = {
   lead: int
 }
 
-/// Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `keeps`. Earlier
+/// Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
 /// releases ignore that id, whereas they could not decode a report with an additional field.
-fn knowsLastResort(parent: Node, stance: Stance): bool = parent in stance.keeps
+fn knowsLastResort(parent: Node, summary: Stance): bool = parent in summary.keeps
 
-/// A report's `at` without the lead, which one side of a partition may have raised on its own.
-fn onRing(stance: Stance): Place =
-  stance.at with { ring: stance.at.ring with { seq: stance.at.ring.seq - stance.lead } }
+/// A report's `at` without the ring offset, which one side of a partition may have raised on its own.
+fn onRing(summary: Stance): Place =
+  summary.at with { ring: summary.at.ring with { seq: summary.at.ring.seq - summary.lead } }
 
 /// The report of a parent that uses the earlier protocol.
 type Report = { quorate: bool, at: Place, heard: Place, keeps: set<Node>, known: map<Node, Reported> }
+/// A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
+/// describe.
 type Reported = { whose: Whose, tried: set<Node>, life: int, told: int, own: set<GroupPid>, gone: bool }
 
-/// The contents of a satellite's `Welcome` and `Owes`. `resumes`: it has received a `Roster` in this incarnation.
+/// The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
 type Arrival = { life: int, own: set<GroupPid>, resumes: bool, debt: Debt? }
 
 /// The messages between parents.
@@ -87,7 +89,7 @@ type Word =
   | Unlists(satellites: set<Node>)
   // An operator's command.
   | Steers(request: int, steering: Steering)
-  // The satellite refused the bond, because it has already seen the sequence number `reached`.
+  // The satellite refused the epoch, because it has already seen the sequence number `reached`.
   | Overtakes(satellite: Node, bond: Place, reached: Place)
 
 /// Multicasts a message to all ring members, including this one.
@@ -98,15 +100,16 @@ signal Told(word: Word, from: Node)
 /// The entry of a satellite that has never been adopted.
 fn unknown(): Known = Known(whose: Nobodys, tried: {}, life: 0, told: 0, own: {}, gone: false, born: None)
 
-fn parentOf(whose: Whose): Node? = match whose {
+/// The parent to which a satellite is assigned, or which has claimed or holds it.
+fn parentOf(owner: Whose): Node? = match owner {
   Nobodys => None
   Due(parent) => Some(parent)
   Claimed(parent, _) => Some(parent)
   Held(parent, _) => Some(parent)
 }
 
-/// The parent with the latest state: by `at`, then by `heard`. Ties go to the lowest id, so that all choose the same table even if the
-/// tied parents have diverged.
+/// The parent with the latest state: by `at`, then by `lastEventAt`. Ties go to the lowest id, so that all choose the same table even if
+/// the tied parents have diverged.
 fn furthestOf(reports: map<Node, Stance>): Node {
   var best = min(keys(reports))
   for n, theirs in reports {
@@ -118,10 +121,10 @@ fn furthestOf(reports: map<Node, Stance>): Node {
   return best
 }
 
-/// The limit on satellites in one `Knows` or `Lists`, which must fit into a message of the ring.
+/// The limit on satellites in one `TablePart` or `AddSatellites`, which must fit into a message of the ring.
 const perWord: int = 250
 
-/// Splits a set into parts of at most `perWord`. The empty set gives one empty part.
+/// Splits a set into parts of at most `satellitesPerMessage`. The empty set gives one empty part.
 fn inParts(satellites: set<Node>): list<set<Node>> {
   let all = toList(satellites)
   return [toSet(take(drop(all, i * perWord), perWord)) for i in [0 .. max(0, size(all) - 1) div perWord]]

@@ -1,32 +1,34 @@
 /// The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
 ///
-/// The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/messages`) in the ring's total order,
-/// so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent neither
-/// claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
+/// The parents form a replicated state machine. They apply the same messages (`ParentMessage`, in `satellite/messages`) in the ring's
+/// total order, so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent
+/// neither claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
 ///
 /// Vocabulary:
 ///
-/// - A `Place` is a sequence number in the ring's total order.
-/// - A *bond* identifies a session between a parent and a satellite. It is the `Place` at which the parent's claim was delivered, and
-///   acts as a fencing token: a satellite accepts only increasing bonds.
-/// - A `Saying` is a numbered message from a satellite, and a *life* is one incarnation of a satellite's daemon.
-/// - The *news* are a bounded log of recent events, which is replayed to a satellite that changes its parent.
+/// - A `SequenceNumber` is a position in the ring's total order.
+/// - An *epoch* identifies a session between a parent and a satellite. It is the sequence number at which the parent's claim was
+///   delivered, and acts as a fencing token: a satellite accepts only increasing epochs.
+/// - A `NumberedMessage` is a message from a satellite, and an *incarnation* is one run of a satellite's daemon.
+/// - The *replay buffer*, or log, holds a bounded number of recent events. It is replayed to a satellite that changes its parent.
 ///
 /// A normal run:
 ///
-/// 1. On a new ring, each parent multicasts a summary of its state (`Brings`). If the summaries differ, the parent with the latest
-///    state sends its table (`Knows`). With quorum, the parents enter `Acting`.
-/// 2. Each satellite without a parent is assigned to one (`Due`). That parent multicasts `Claim` for a batch of satellites.
-/// 3. When the claim is delivered (`Claimed`), the parent sends `Hello` to the satellite, which answers with `Owes` and `Welcome`.
-/// 4. The parent multicasts `Binds`. When that is delivered (`Held`), it sends the satellite the log entries that it missed, or else a
-///    snapshot (`Roster`).
-/// 5. The parent forwards the traffic of the satellite's groups (`Down`, `Relayed`), and multicasts the satellite's messages (`Up`,
-///    then `Says`). Every parent delivers those to its local CPG service as if the satellite were a ring member.
+/// 1. On a new ring, each parent multicasts a summary of its state (`SyncSummary`). If the summaries differ, the parent with the latest
+///    state sends its table (`TablePart`). With quorum, the parents enter `Acting`.
+/// 2. Each satellite without a parent is assigned to one (`AssignedTo`). That parent multicasts `Claim` for a batch of satellites.
+/// 3. When the claim is delivered (`Claimed`), the parent sends `Hello` to the satellite, which answers with `OutboxReport` and
+///    `Welcome`.
+/// 4. The parent multicasts `Bind`. When that is delivered (`Held`), it sends the satellite the log entries that it missed, or else a
+///    snapshot (`GroupSnapshot`).
+/// 5. The parent forwards the traffic of the satellite's groups (`Downstream`, `Relayed`), and multicasts the satellite's messages
+///    (`Upstream`, then `SatelliteMulticast`). Every parent delivers those to its local CPG service as if the satellite were a ring
+///    member.
 /// 6. If the connection breaks, the parent multicasts `Unbind`, and the next parent tries. When all have failed, the satellite is lost,
 ///    and its processes leave their groups.
 ///
-/// Invariants, with their property names. `SatelliteRules` (satellite/models/satellite) declares the first five, and derived models such as
-/// `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
+/// Invariants, with their property names. `SatelliteRules` (satellite/models/satellite) declares the first five, and derived models such
+/// as `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
 ///
 /// - Parents at the same sequence number agree on the owner of each satellite (`agreed`), and each session stems from a claim
 ///   (`claimed`).
@@ -36,7 +38,16 @@
 /// - The log and the number of claims in progress are bounded (`bounded`).
 /// - Liveness: a satellite that loses its parent gets another (`adopted`, in `SatellitesAdopted`).
 ///
-/// There may be thousands of satellites. Only a new ring, a reload, a command and the timer `again` iterate over all of them.
+/// There may be thousands of satellites. Only a new ring, a reload, a command and the timer `retryTimer` iterate over all of them.
+///
+/// This file has the state, and dispatches the parents' messages. The other handlers are in these parts, in satellite/parent/:
+///
+/// - `sync`: the state exchange on a new ring, and changes of quorum.
+/// - `ownership`: the assignment, claiming and binding of satellites, and retries of absent ones.
+/// - `sessions`: this parent's connections to its satellites.
+/// - `replay-buffer`: the log, and the forwarding of group traffic.
+/// - `commands`: reloads and operator commands.
+/// - `legacy`: coexistence with parents that use the earlier protocol.
 
 use totem/types: Ring, GroupPid, Payload, SyncDone, Deliver, Straggling, Transitional, Regular
 use totem/sync: Turn, Activate
@@ -52,15 +63,16 @@ use satellite/command-checks: objection
 use satellite/messages: Whose, Known, Knowledge, Stance, Report, Arrival, Tell, Told, knowsLastResort, uncounted,
   unknown, parentOf, furthestOf, inParts
 
-/// A connection to a satellite that this parent has claimed. `life` and `last` come from its `Welcome` (`life` is 0 until then). `debt`
-/// holds its `Owes` until the `Welcome` arrives.
+/// A connection to a satellite that this parent has claimed. `incarnation` and `last` come from its `Welcome` (`incarnation` is 0 until
+/// then). `outbox` holds its `OutboxReport` until the `Welcome` arrives.
 type Session = { bond: Place, life: int, last: Place?, debt: Debt? }
 
-/// The first index on a new ring, until the parents have exchanged their state. A fragmented message that was begun on the previous
-/// ring is completed on the new one, but delivered only by the nodes that came from that ring. Parents report only after such messages,
-/// so until all have reported, their counts may differ: indices are negative, and each `Place` names its `part`.
+/// The first index on a new ring, until the parents have exchanged their state. A fragmented message that was begun on the previous ring
+/// is completed on the new one, but delivered only by the nodes that came from that ring. Parents report only after such messages, so
+/// until all have reported, their counts may differ: indices are negative, and each `SequenceNumber` names its `part`.
 const unsynchronised: int = -1_000_000_000
 
+/// A table without satellites.
 const nothing: Knowledge = Knowledge(known: {}, prefers: {}, drained: {})
 
 machine Parent {
@@ -71,13 +83,14 @@ machine Parent {
     parents: map<Node, int> = {}
     /// The limit on satellites that this parent has claimed and not yet bound.
     window: int = 128
-    /// How many absent satellites each parent tries per period of `again`, on average. With more absent, each is tried less often.
+    /// How many absent satellites each parent tries per period of `retryTimer`, on average. With more absent, each is tried less often.
     retries: int = 20
     /// The limit on entries in the log.
     history: int = 8_000
     /// The limit on payload bytes in the log.
     weight: int = 2_097_152
-    /// After this many entries, or a quarter of `weight`, satellites get a `Mark`, so that an idle one's position stays within the log.
+    /// After this many entries, or a quarter of `weight`, satellites get a `Watermark`, so that an idle one's position stays within the
+    /// log.
     mark: int = 2_000
   }
 
@@ -89,10 +102,10 @@ machine Parent {
     ring: Ring = Ring(rep: self, seq: 0)
     /// Its members. They never include satellites.
     members: set<Node> = {}
-    /// The index of the current `Place`. It counts the parents' messages and the events for the log.
+    /// The index of the current `SequenceNumber`. It counts the parents' messages and the events for the log.
     index: int = 0
-    /// The `part` of the current `Place`: the lowest id in `alike`, from a transitional configuration until the next state exchange
-    /// ends.
+    /// The `part` of the current `SequenceNumber`: the lowest id in `transitionalSet`, from a transitional configuration until the next
+    /// state exchange ends.
     part: Node? = None
     /// While `part` is set, the nodes that have delivered the same messages as this one.
     alike: set<Node> = {}
@@ -100,8 +113,8 @@ machine Parent {
     ending: bool = false
     /// The message now being delivered is not delivered by all members.
     straggling: bool = false
-    /// An offset added to the ring's sequence number in each `Place`. Ring ids restart if the members lose their stored state, but
-    /// satellites accept only increasing bonds (see `overtake`).
+    /// An offset added to the ring's sequence number in each `SequenceNumber`. Ring ids restart if the members lose their stored state,
+    /// but satellites accept only increasing epochs (see `raiseRingOffset`).
     lead: int = 0
     /// The local votequorum's verdict. Decisions use `quorum()` instead.
     quorate: bool = false
@@ -117,10 +130,10 @@ machine Parent {
     at: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
     /// The table is still as it was at `at`. The loss of quorum makes this false.
     intact: bool = false
-    /// The sequence number of the latest log entry before this round, or `lapsed` if that is later. It is reported as `heard`.
+    /// The sequence number of the latest log entry before this round, or `missedAt` if that is later. It is reported as `lastEventAt`.
     came: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
     /// The latest point at which satellites may have missed an event since this parent was last `Acting`. Other parents learn of it
-    /// through `came`.
+    /// through `lastEventAt`.
     lapsed: Place? = None
 
     /// Replicated: the owner and state of each satellite.
@@ -138,7 +151,7 @@ machine Parent {
     sessions: map<Node, Session> = {}
     /// Those of them that are up to date, and receive each new log entry.
     open: set<Node> = {}
-    /// Those of them that sent `Owes`, and so understand `Relayed`.
+    /// Those of them that sent `OutboxReport`, and so understand `Relayed`.
     stamping: set<Node> = {}
     /// Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
     /// does not leave them without a parent.
@@ -148,7 +161,7 @@ machine Parent {
     news: list<Entry> = []
     /// The payload bytes in the log.
     weight: int = 0
-    /// The number of entries logged since the last `Mark`.
+    /// The number of entries logged since the last `Watermark`.
     unmarked: int = 0
     /// Their payload bytes.
     unmarkedWeight: int = 0
@@ -197,34 +210,36 @@ machine Parent {
 
   /// The current sequence number.
   fn here(): Place = Place(ring: leading(), index: index, part: part)
-  /// The ring id with `lead` added. Without a lead it returns `ring` itself, so that stored `Place`s share one value.
+  /// The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
   fn leading(): Ring = if lead == 0 then ring else ring with { seq: ring.seq + lead }
   /// Whether counting the current delivery would make this parent's index differ from those of other members.
   fn uneven(): bool = straggling and index >= 0
   /// The sequence number of the newest log entry.
   fn latest(): Place = if size(news) == 0 then at else news[size(news) - 1].place
+  /// The owner of a satellite. A satellite that is not in the table has none.
   fn whose(satellite: Node): Whose = (get(known, satellite) ?? unknown()).whose
+  /// The load and capacity of each parent.
   fn room(): Room = Room(load: load, capacity: capacity)
   /// The parents that accept satellites.
   fn takers(): set<Node> = keys(capacity) - drained
   /// The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
   /// otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
   fn reserves(): set<Node> =
-    if drained != {} and forall p, stance in reports: knowsLastResort(p, stance) then keys(capacity) & drained else {}
+    if drained != {} and forall p, summary in reports: knowsLastResort(p, summary) then keys(capacity) & drained else {}
   /// The best parent that has free capacity and has not `tried` yet.
   fn nextParent(tried: set<Node>, preferred: list<Node>): Node? = match choice(room(), takers() - tried, preferred) {
     None => choice(room(), reserves() - tried, preferred)
     Some(parent) => Some(parent)
   }
 
-  // ---------------------------------------------------------------- a new ring
-
-  on Transitional(members: along) {
-    alike := if alike == {} then along else alike & along
+  /// A transitional configuration begins. From here on, partitions may deliver different messages.
+  on Transitional(members: survivors) {
+    alike := if alike == {} then survivors else alike & survivors
     part := first(alike)
     ending := true
   }
   on Straggling(now) { straggling := now }
+  /// A new ring is installed, and the state exchange begins.
   on Regular(ring: installed, members: all) {
     ring := installed
     members := all
@@ -253,15 +268,15 @@ machine Parent {
 
   /// The report follows the synchronisation of services, so that votequorum has decided for this ring.
   on SyncDone(ring: done) {
-    when done == ring else "of an earlier ring"
+    when done == ring else "the message belongs to an earlier ring"
     round := 0
     report()
   }
-  /// Multicasts the summary of this parent's state. For its own id in `keeps`, see `knowsLastResort`.
+  /// Multicasts the summary of this parent's state. For its own id in `openSessions`, see `supportsLastResort`.
   routine report() {
     offered := Some(config.parents)
     let most = get(config.parents, self) ?? (if config.parents == {} then unlimited else 0)
-    let stance = Stance(
+    let summary = Stance(
       quorate: quorate,
       at: at,
       intact: intact,
@@ -271,28 +286,29 @@ machine Parent {
       parents: keys(config.parents),
       lead: lead
     )
-    emit Tell(word: Brings(ring, round: round, stance: stance))
+    emit Tell(Brings(ring, round: round, stance: summary))
   }
   on QuorumChanged(quorate: now) {
-    when now != quorate else "it is as it was"
+    when now != quorate else "the quorum state is unchanged"
     quorate := now
-    if offered is Some(_) { emit Tell(word: HasQuorum(now)) }
+    if offered is Some(_) { emit Tell(HasQuorum(now)) }
   }
 
-  on Told(word, from) in Waiting {
-    when not uneven() else "of an earlier ring"
+  /// Collects the reports and the table of the state exchange.
+  on Told(word: content, from) in Waiting {
+    when not uneven() else "the message belongs to an earlier ring"
     index := index + 1
-    match word {
-      Brings(theirs, since, stance) => {
-        when theirs == ring and since == round and source == None else "of an earlier round, or not waited for"
+    match content {
+      Brings(theirs, since, summary) => {
+        when theirs == ring and since == round and source == None else "the report belongs to an earlier round, or is not needed"
         if reports == {} {
-          awaited := if stance.parents == {} then members else members & stance.parents
+          awaited := if summary.parents == {} then members else members & summary.parents
         }
-        reports[from] := stance
+        reports[from] := summary
         compare()
       }
       Knows(theirs, since, some, complete) => {
-        when theirs == ring and since == round and source == Some(from) else "of an earlier round"
+        when theirs == ring and since == round and source == Some(from) else "the message belongs to an earlier round"
         incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }
         if complete { settle(reports[from], incoming) }
       }
@@ -301,24 +317,24 @@ machine Parent {
         if source == None { compare() }
       }
       HasQuorum(now) => hearQuorum(from, now)
-      _ => ignore "of an earlier round: what came of it is in the reports"
+      _ => ignore "the message belongs to an earlier round, whose result is in the reports"
     }
   }
 
   /// Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
   /// table.
   routine compare() {
-    when reports != {} and awaited - older subset keys(reports) else "not all have said where they stand"
+    when reports != {} and awaited - older subset keys(reports) else "some reports are still missing"
     let best = furthestOf(reports)
     if members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at {
       settle(reports[best], Knowledge(known: known, prefers: prefers, drained: drained))
     } else {
       source := Some(best)
-      when best == self else "another one knows best"
+      when best == self else "another parent has the latest state"
       let parts = inParts(keys(known))
       for i in indices(parts) {
         let some = Knowledge(known: known & parts[i], prefers: prefers & parts[i], drained: drained)
-        emit Tell(word: Knows(ring, round: round, part: some, complete: i + 1 == size(parts)))
+        emit Tell(Knows(ring, round: round, part: some, complete: i + 1 == size(parts)))
       }
     }
   }
@@ -330,7 +346,7 @@ machine Parent {
       alike := {}
       part := None
     }
-    if quorum() { lead := max({ stance.lead for _, stance in reports } + { lead }) }
+    if quorum() { lead := max({ summary.lead for _, summary in reports } + { lead }) }
     // The local log cannot be continued if this parent missed events, or logged other events than the source of the table.
     if best.at != at or best.heard != came {
       forget()
@@ -356,20 +372,21 @@ machine Parent {
   }
 
   /// The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
-  fn quorum(): bool = forall _, stance in reports: stance.quorate
+  fn quorum(): bool = forall _, summary in reports: summary.quorate
 
+  /// Records a change of quorum in the sender's report.
   routine hearQuorum(from: Node, now: bool) {
-    when from in keys(reports) else "of an earlier round"
+    when from in keys(reports) else "the message belongs to an earlier round"
     reports[from].quorate := now
   }
 
   /// Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
   /// that the old parent releases its satellites and claims none.
   routine hearOlder(theirs: Ring, report: Report, from: Node) {
-    when theirs == ring and report.at.index >= 0 else "of an earlier ring, or an answer like ours"
+    when theirs == ring and report.at.index >= 0 else "the report belongs to an earlier ring, or is another parent's answer"
     if older == {} {
       let never = report.at with { ring: report.at.ring with { seq: -1 }, index: -1 }
-      emit Tell(word: Standing(ring, report: Report(quorate: false, at: never, heard: never, keeps: {}, known: {})))
+      emit Tell(Standing(ring, report: Report(quorate: false, at: never, heard: never, keeps: {}, known: {})))
     }
     older := older + { from }
     emit OlderParent(node: from)
@@ -384,7 +401,7 @@ machine Parent {
     let whole = not earlier(at, dropped)
     intact := true
     lapsed := None
-    capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }
+    capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }
     load := { p: 0 for p, _ in reports }
     for s, session in sessions {
       if whose(s) != Held(parent: self, bond: session.bond) { release(s) }
@@ -398,17 +415,16 @@ machine Parent {
       for s in open { snapshot(s, true) }
     }
     for s, k in known {
-      if k.whose is Held(parent, bond) {
+      if k.whose is Held(parent, epoch) {
         load[parent] := load[parent] + 1
         // The connection broke after this parent's report.
-        if parent == self and s not in open { emit Tell(word: Unbind(s, bond: bond)) }
+        if parent == self and s not in open { emit Tell(Unbind(s, bond: epoch)) }
       }
     }
     for s, k in before {
-      match k.whose {
-        // The satellite may have accepted the interrupted claim, so that parent is preferred to any that is not configured for it.
-        Claimed(parent, _) where known[s].tried == {} and s not in members => placeBy(s, prefers[s] + [parent])
-        _ => ignore "no claim was under way"
+      // The satellite may have accepted the interrupted claim, so that parent is preferred to any that is not configured for it.
+      if k.whose is Claimed(parent, _) and known[s].tried == {} and s not in members {
+        placeBy(s, prefers[s] + [parent])
       }
     }
     for s, k in known {
@@ -437,17 +453,19 @@ machine Parent {
     abandonRequests()
     arm grace
   }
+  /// Quorum has not returned in time, so the processes of all satellites leave the local groups.
   on grace in Idle {
     for s in keys(known) { show(s, {}) }
     known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }
     lapse()
   }
-  ignore grace in Waiting, Acting because "a new ring came in between"
+  ignore grace in Waiting, Acting because "a state exchange has begun since"
 
-  on Told(word, from) in Idle {
-    when not uneven() else "of an earlier ring"
+  /// Without quorum, only the messages that can restart the state exchange are applied.
+  on Told(word: content, from) in Idle {
+    when not uneven() else "the message belongs to an earlier ring"
     index := index + 1
-    match word {
+    match content {
       HasQuorum(now) => {
         hearQuorum(from, now)
         // The grace period may have expired on some parents only, so they exchange their state again.
@@ -458,6 +476,7 @@ machine Parent {
       _ => ignore "without quorum nothing is decided"
     }
   }
+  /// Repeats the state exchange on the same ring.
   routine startOver() {
     regroup()
     report()
@@ -474,29 +493,28 @@ machine Parent {
     directory := withOwn(directory, satellite, now)
   }
 
-  // ---------------------------------------------------------------- the replicated state machine
-
-  on Told(word, from) in Acting {
-    when not uneven() else "of an earlier ring"
+  /// The replicated state machine: every parent applies each message at the same sequence number.
+  on Told(word: content, from) in Acting {
+    when not uneven() else "the message belongs to an earlier ring"
     index := index + 1
     at := here()
-    match word {
-      Says(s, life, saying) => hearSaying(s, life, saying)
+    match content {
+      Says(s, incarnation, numbered) => hearSaying(s, incarnation, numbered)
       Claim(satellites) => for s in satellites { claimed(s, from) }
-      Binds(s, bond, arrival) where whose(s) == Claimed(parent: from, bond: bond) => bound(s, from, bond, arrival)
-      Unbind(s, bond) where has(from, s, bond) => {
+      Binds(s, epoch, handshake) where whose(s) == Claimed(parent: from, bond: epoch) => bound(s, from, epoch, handshake)
+      Unbind(s, epoch) where has(from, s, epoch) => {
         if whose(s) is Held(_, _) { emit Orphaned(satellite: s) }
         known[s].tried := known[s].tried + { from }
         settled(s)
         place(s)
       }
-      Parts(s, bond) where has(from, s, bond) => {
+      Parts(s, epoch) where has(from, s, epoch) => {
         free(s)
         known[s] := known[s] with { tried: members, gone: true }
         emit SatelliteLeft(satellite: s)
         retryLater()
       }
-      Overtakes(s, bond, reached) where has(from, s, bond) and part == None => overtake(s, reached)
+      Overtakes(s, epoch, reached) where has(from, s, epoch) and part == None => overtake(s, reached)
       Retry(satellites, thorough) => for s in satellites { retry(s, thorough) }
       Lists(theirs) => {
         for s, parents in theirs { enlist(s, parents) }
@@ -506,32 +524,26 @@ machine Parent {
         for s in satellites { unlist(s) }
         if from == self { revoke({ s for s in satellites where get(configured, s) != None }) }
       }
-      Steers(request, steering) => steer(request, steering, from)
+      Steers(request, command) => steer(request, command, from)
       HasQuorum(now) => {
         hearQuorum(from, now)
         if not quorum() { end() }
       }
       Regroup => startOver()
       Standing(theirs, report) => hearOlder(theirs, report, from)
-      _ => ignore "of an earlier round, or the satellite is another's by now"
+      _ => ignore "the message belongs to an earlier round or an earlier session"
     }
-    if intact and word != Regroup { claim() }
+    if intact and content != Regroup { claim() }
   }
 
-  /// Whether the parent has claimed or holds the satellite under this bond.
-  fn has(parent: Node, satellite: Node, bond: Place): bool =
-    whose(satellite) in { Claimed(parent: parent, bond: bond), Held(parent: parent, bond: bond) }
+  /// Whether the parent has claimed or holds the satellite under this epoch.
+  fn has(parent: Node, satellite: Node, epoch: Place): bool =
+    whose(satellite) in { Claimed(parent: parent, bond: epoch), Held(parent: parent, bond: epoch) }
 
   /// Changes a satellite's owner, and updates `load` and `queue`.
   routine give(satellite: Node, now: Whose) {
-    match parentOf(known[satellite].whose) {
-      Some(p) => load[p] := load[p] - 1
-      None => ignore "it was nobody's"
-    }
-    match parentOf(now) {
-      Some(p) => load[p] := load[p] + 1
-      None => ignore "it is nobody's"
-    }
+    if parentOf(known[satellite].whose) is Some(previous) { load[previous] := load[previous] - 1 }
+    if parentOf(now) is Some(next) { load[next] := load[next] + 1 }
     known[satellite].whose := now
     if now == Due(self) { queue := append(queue, satellite) }
   }
@@ -557,13 +569,13 @@ machine Parent {
 
   /// Claims the next batch from the queue, once half of the window is free.
   routine claim() {
-    when size(queue) > 0 else "none is due to us"
+    when size(queue) > 0 else "no satellite is waiting to be claimed"
     if 2 * size(pending) <= config.window {
       let most = config.window - size(pending)
       let batch = { s for s in take(queue, most) where whose(s) == Due(self) }
       queue := drop(queue, most)
       pending := pending + batch
-      emit Tell(word: Claim(batch))
+      emit Tell(Claim(batch))
       cancel stalled
     }
     if size(queue) > 0 and not armed(stalled) { arm stalled }
@@ -572,17 +584,17 @@ machine Parent {
     pending := {}
     claim()
   }
-  ignore stalled in Waiting, Idle because "nobody is adopted now"
+  ignore stalled in Waiting, Idle because "satellites are adopted only while acting"
 
-  /// Applies a delivered claim, whose sequence number becomes the bond. The claimant then connects, unless its own configuration lacks
+  /// Applies a delivered claim, whose sequence number becomes the epoch. The claimant then connects, unless its own configuration lacks
   /// the satellite.
   routine claimed(satellite: Node, from: Node) {
-    when whose(satellite) == Due(from) else "it is not due to that parent"
+    when whose(satellite) == Due(from) else "the satellite is not assigned to that parent"
     known[satellite].whose := Claimed(parent: from, bond: here())
-    when from == self else "it is another's"
+    when from == self else "the claim is another parent's"
     cancel stalled
     if get(configured, satellite) == None {
-      emit Tell(word: Unbind(satellite, bond: here()))
+      emit Tell(Unbind(satellite, bond: here()))
     } else {
       parting := parting - { satellite }
       sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)
@@ -590,8 +602,8 @@ machine Parent {
     }
   }
 
-  /// Handles a satellite that refused a bond because it has `reached` a later sequence number. This ring is quorate and has delivered
-  /// no later claim, so that number is from a ring that no longer exists. The parents raise `lead` beyond it, and claim again.
+  /// Handles a satellite that refused an epoch because it has `reached` a later sequence number. This ring is quorate and has delivered
+  /// no later claim, so that number is from a ring that no longer exists. The parents raise `ringOffset` beyond it, and claim again.
   routine overtake(satellite: Node, reached: Place) {
     if not earlier(reached, here()) { lead := reached.ring.seq + 1 - ring.seq }
     at := here()
@@ -607,46 +619,44 @@ machine Parent {
     if satellite in parting { release(satellite) }
   }
 
-  /// Applies a delivered `Binds`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has
-  /// restarted, was regarded as gone, or is ahead of the table.
-  routine bound(satellite: Node, parent: Node, bond: Place, arrival: Arrival) {
+  /// Applies a delivered `Bind`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has restarted,
+  /// was regarded as gone, or is ahead of the table.
+  routine bound(satellite: Node, parent: Node, epoch: Place, handshake: Arrival) {
     let prior = known[satellite]
-    var born: Place? = None
-    var back = if arrival.resumes then uncounted else 0
+    var firstEpoch: Place? = None
+    var acknowledged = if handshake.resumes then uncounted else 0
     var changes: list<Saying> = []
-    match arrival.debt {
-      Some(debt) => {
-        born := Some(debt.born)
-        back := debt.settled
-        changes := debt.changes
-      }
-      None => ignore "it is of an earlier version"
+    // Satellites of earlier releases do not report their outbox.
+    if handshake.debt is Some(outbox) {
+      firstEpoch := Some(outbox.born)
+      acknowledged := outbox.settled
+      changes := outbox.changes
     }
-    let anew = arrival.life != prior.life or born != prior.born
+    let restarted = handshake.life != prior.life or firstEpoch != prior.born
     // The satellite has seen deliveries that the table lacks. Groups see it leave and join, like a node that was on another ring.
-    let doubt = arrival.resumes and (anew or back > prior.told)
-    let told = if anew or doubt then back else prior.told
-    var own = arrival.own
+    let aheadOfTable = handshake.resumes and (restarted or acknowledged > prior.told)
+    let deliveredUpTo = if restarted or aheadOfTable then acknowledged else prior.told
+    var processes = handshake.own
     for change in changes {
-      if change.number <= told { own := changed(own, change.payload) }
+      if change.number <= deliveredUpTo { processes := changed(processes, change.payload) }
     }
-    if anew or doubt or prior.gone {
+    if restarted or aheadOfTable or prior.gone {
       dismiss(satellite)
-      for p in own { tell(satellite, ProcJoin(p.group, p.pid), 0) }
+      for p in processes { tell(satellite, ProcJoin(p.group, p.pid), 0) }
     }
     known[satellite] := Known(
-      Held(parent, bond),
+      Held(parent, epoch),
       tried: {},
-      life: arrival.life,
-      told: told,
+      life: handshake.life,
+      told: deliveredUpTo,
       own: known[satellite].own,
       gone: false,
-      born: born
+      born: firstEpoch
     )
     emit Adopted(satellite, parent: parent)
     settled(satellite)
     // No entries were logged for the satellite while it was regarded as gone.
-    let missed = doubt or prior.gone and own + arrival.own != {}
+    let missed = aheadOfTable or prior.gone and processes + handshake.own != {}
     if parent == self and get(sessions, satellite) is Some(_) { resume(satellite, missed) }
     if prior.gone and self == min(keys(reports)) {
       if found == 0 { arm again for 250ms }
@@ -658,12 +668,12 @@ machine Parent {
   }
 
   /// Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
-  routine hearSaying(satellite: Node, life: int, saying: Saying) {
+  routine hearSaying(satellite: Node, incarnation: int, numbered: Saying) {
     let k = get(known, satellite) ?? unknown()
-    when k.life == life and not k.gone else "of another life, or of one that is gone"
-    when saying.number == k.told + 1 or k.told == uncounted else "it was told already"
-    known[satellite].told := saying.number
-    tell(satellite, saying.payload, saying.number)
+    when k.life == incarnation and not k.gone else "the sender is another incarnation, or is gone"
+    when numbered.number == k.told + 1 or k.told == uncounted else "the message is not the next in sequence"
+    known[satellite].told := numbered.number
+    tell(satellite, numbered.payload, numbered.number)
   }
 
   /// Makes all processes of a satellite leave their groups.
@@ -679,8 +689,7 @@ machine Parent {
     dismiss(satellite)
   }
 
-  // ---------------------------------------------------------------- absent satellites
-
+  /// Schedules a retry of the absent satellites, if this parent has the lowest id.
   routine retryLater() {
     if self == min(keys(reports)) and not armed(again) { arm again }
   }
@@ -692,25 +701,23 @@ machine Parent {
     let thorough = size(absent) <= config.retries or sweep == 3 and found == 0
     let most = min(2_000, 4 * found + config.retries * (if thorough then 1 else size(capacity)))
     found := 0
-    when size(absent) > 0 else "all have a parent"
+    when size(absent) > 0 else "no satellite is absent"
     arm again
-    when withRoom(room(), takers() + reserves()) != {} else "no parent has room"
+    when withRoom(room(), takers() + reserves()) != {} else "no parent has free capacity"
     let ahead = [s for s in absent where size(absent) <= most or cursor == None or s > cursor ?? s]
     cursor := if size(ahead) > most then Some(ahead[most - 1]) else None
     if size(absent) > config.retries and cursor == None { sweep := (sweep + 1) mod 4 }
-    emit Tell(word: Retry(toSet(take(ahead, most)), thorough: thorough))
+    emit Tell(Retry(toSet(take(ahead, most)), thorough: thorough))
   }
-  ignore again in Waiting, Idle because "nobody is adopted now"
+  ignore again in Waiting, Idle because "satellites are adopted only while acting"
 
   /// Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
   routine retry(satellite: Node, thorough: bool) {
-    when get(known, satellite) is Some(_) and whose(satellite) == Nobodys else "it has a parent, or is not listed"
+    when get(known, satellite) is Some(_) and whose(satellite) == Nobodys else "the satellite has a parent, or is not listed"
     let best = nextParent({}, prefers[satellite])
     known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }
     place(satellite)
   }
-
-  // ---------------------------------------------------------------- reloads and commands
 
   on SatellitesReloaded(satellites) in Acting {
     reread(satellites)
@@ -719,8 +726,9 @@ machine Parent {
   on SatellitesReloaded(satellites) in Waiting { reread(satellites) }
   on SatellitesReloaded(satellites) in Idle {
     reread(satellites)
-    if offered != Some(config.parents) { emit Tell(word: Regroup) }
+    if offered != Some(config.parents) { emit Tell(Regroup) }
   }
+  /// Stores the reloaded list of satellites, and notes those that the reload removed.
   routine reread(satellites: map<Node, list<Node>>) {
     unlisted := unlisted + keys(configured) - keys(satellites)
     configured := satellites
@@ -732,19 +740,20 @@ machine Parent {
     unlisted := unlisted & keys(known)
     let added = { s for s, parents in configured where get(prefers, s) != Some(parents) }
     for some in inParts(added) {
-      if some != {} { emit Tell(word: Lists(configured & some)) }
+      if some != {} { emit Tell(Lists(configured & some)) }
     }
-    if unlisted != {} { emit Tell(word: Unlists(unlisted)) }
-    if offered != Some(config.parents) { emit Tell(word: Regroup) }
+    if unlisted != {} { emit Tell(Unlists(unlisted)) }
+    if offered != Some(config.parents) { emit Tell(Regroup) }
   }
 
-  /// Corrects a `Lists` or `Unlists` of this parent that another reload made obsolete before it was delivered.
+  /// Corrects an `AddSatellites` or `RemoveSatellites` of this parent that another reload made obsolete before it was delivered.
   routine revoke(satellites: set<Node>) {
-    when satellites != {} else "our word still holds"
+    when satellites != {} else "the announcement is still valid"
     unlisted := unlisted + satellites - keys(configured)
     announce()
   }
 
+  /// Sets a satellite's preferred parents. A new satellite is added to the table and assigned.
   routine enlist(satellite: Node, parents: list<Node>) {
     prefers[satellite] := parents
     when get(known, satellite) == None else "it is known"
@@ -752,17 +761,18 @@ machine Parent {
     place(satellite)
   }
 
+  /// Releases a satellite, and removes it from the table.
   routine unlist(satellite: Node) {
-    when get(known, satellite) is Some(_) else "another parent said so first"
+    when get(known, satellite) is Some(_) else "the satellite was already removed"
     free(satellite)
     known := known - { satellite }
     prefers := prefers - { satellite }
     unlisted := unlisted - { satellite }
   }
 
-  on SteerSatellites(request, steering) in Acting {
+  on SteerSatellites(request, steering: command) in Acting {
     requests := requests + { request }
-    emit Tell(word: Steers(request, steering: steering))
+    emit Tell(Steers(request, steering: command))
   }
   on SteerSatellites(request) in Waiting {
     emit SatellitesSteered(request, moving: {}, refusal: Some("the ring is changing: try again"))
@@ -770,6 +780,7 @@ machine Parent {
   on SteerSatellites(request) in Idle {
     emit SatellitesSteered(request, moving: {}, refusal: Some("this partition has no quorum"))
   }
+  /// Refuses all local commands that still await their delivery.
   routine abandonRequests() {
     for request in requests {
       emit SatellitesSteered(request, moving: {}, refusal: Some("the ring has changed: try again"))
@@ -778,11 +789,11 @@ machine Parent {
   }
 
   /// Applies an operator's command on every parent. The parent that received the command answers it.
-  routine steer(request: int, steering: Steering, from: Node) {
+  routine steer(request: int, command: Steering, from: Node) {
     let was = known
-    var refusal = objection(steering, known, room(), drained, keys(reports))
+    var refusal = objection(command, known, room(), drained, keys(reports))
     if refusal == None {
-      match steering {
+      match command {
         MoveSatellite(s, parent) => if parentOf(whose(s)) != Some(parent) { move(s, parent) }
         DrainParent(parent) => {
           drained := drained + { parent }
@@ -797,22 +808,22 @@ machine Parent {
         Rebalance => for s in keys(known) { moveOn(s) }
       }
     }
-    when from == self and request in requests else "another node was asked"
+    when from == self and request in requests else "the command is not awaited on this node"
     requests := requests - { request }
     emit SatellitesSteered(request, moving: { s for s, k in known where k.whose != was[s].whose }, refusal: refusal)
   }
 
-  /// Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `bound` moves it later if its
-  /// parent is drained.
+  /// Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `applyBind` moves it later if
+  /// its parent is drained.
   routine moveOn(satellite: Node) { moveOnAmong(satellite, takers()) }
   routine moveOnAmong(satellite: Node, parents: set<Node>) {
-    when not whose(satellite) is Claimed(_, _) else "it is being claimed"
+    when not whose(satellite) is Claimed(_, _) else "the satellite is being claimed"
     when parentOf(whose(satellite)) is Some(holder) else "it is absent"
-    when better(room(), parents, prefers[satellite], holder) is Some(parent) else "it is best where it is"
+    when better(room(), parents, prefers[satellite], holder) is Some(parent) else "there is no better parent"
     move(satellite, parent)
   }
 
-  /// Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `parting`).
+  /// Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `handingOver`).
   routine move(satellite: Node, parent: Node) {
     if get(sessions, satellite) is Some(_) {
       close(satellite)
@@ -821,67 +832,65 @@ machine Parent {
     give(satellite, Due(parent))
   }
 
-  // ---------------------------------------------------------------- the log, and forwarding to satellites
-
   /// Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
   /// parents generate. A satellite that joins a new group first receives that group's membership.
   routine tell(satellite: Node, payload: Payload, number: int) {
     let was = known[satellite].own
-    let own = changed(was, payload)
-    if isChange(payload) and not groupsOf(own) subset groupsOf(was) {
-      keep(Introduced(satellite, ring: ring, members: members, processes: processesIn(directory, groupsOf(own))), open)
+    let processes = changed(was, payload)
+    if isChange(payload) and not groupsOf(processes) subset groupsOf(was) {
+      keep(Introduced(satellite, ring: ring, members: members, processes: processesIn(directory, groupsOf(processes))), open)
     }
-    known[satellite].own := own
-    directory := withOwn(directory, satellite, own)
-    let life = if number > 0 then known[satellite].born else None
-    keep(Said(payload, from: satellite, number: number, born: life, audience: audience(payload, satellite)), open)
-    if life is Some(born) {
-      let stamp = Stamp(born: born, number: number)
-      when not isRepeated(get(delivered, satellite), stamp, payload) else "it was delivered here on another ring"
-      delivered[satellite] := furthest(get(delivered, satellite), stamp)
+    known[satellite].own := processes
+    directory := withOwn(directory, satellite, processes)
+    let senderEpoch = if number > 0 then known[satellite].born else None
+    keep(Said(payload, from: satellite, number: number, born: senderEpoch, audience: audience(payload, satellite)), open)
+    if senderEpoch is Some(firstEpoch) {
+      let messageId = Stamp(born: firstEpoch, number: number)
+      when not isRepeated(get(delivered, satellite), messageId, payload) else "the message was delivered here on another ring"
+      delivered[satellite] := furthest(get(delivered, satellite), messageId)
     }
     emit Deliver(payload, from: satellite)
   }
 
   /// During the state exchange, group traffic is logged but not forwarded.
   on Deliver(payload, from) in Waiting {
-    when from in members else "a satellite's: it was told in its place"
+    when from in members else "a satellite's message is logged when it is applied"
     hearNode(payload, from)
-    when carried(payload) else "satellites do not hear of it"
+    when carried(payload) else "the payload is not relayed to satellites"
     if uneven() {
       skip(payload, from)
       return
     }
     // Every message is counted, whatever its audience, because the parents' directories may still differ.
     index := index + 1
-    when isHeard(payload, from) else "no satellite is to hear it"
+    when isHeard(payload, from) else "no satellite is a recipient"
     record(Entry(here(), news: Said(payload, from: from, number: 0, born: None, audience: audience(payload, from))))
   }
   on Deliver(payload, from) in Acting {
-    when from in members else "a satellite's: it was told in its place"
+    when from in members else "a satellite's message is logged when it is applied"
     hearNode(payload, from)
-    when carried(payload) else "satellites do not hear of it"
-    let hearers = audience(payload, from)
-    when not hearers subset members else "no satellite is to hear it"
+    when carried(payload) else "the payload is not relayed to satellites"
+    let recipients = audience(payload, from)
+    when not recipients subset members else "no satellite is a recipient"
     if uneven() {
       skip(payload, from)
     } else {
-      keep(Said(payload, from: from, number: 0, born: None, audience: hearers), open)
+      keep(Said(payload, from: from, number: 0, born: None, audience: recipients), open)
     }
   }
   /// Without quorum, group traffic is neither logged nor forwarded.
   on Deliver(payload, from) in Idle {
-    when from in members else "a satellite's: it was told in its place"
+    when from in members else "a satellite's message is logged when it is applied"
     hearNode(payload, from)
-    when carried(payload) else "satellites do not hear of it"
+    when carried(payload) else "the payload is not relayed to satellites"
     if not uneven() { index := index + 1 }
     // Satellites miss this message, so the log is no longer complete.
-    when isHeard(payload, from) else "no satellite is to hear it"
+    when isHeard(payload, from) else "no satellite is a recipient"
     lapse()
   }
   /// Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
   routine skip(payload: Payload, from: Node) {
-    when isHeard(payload, from) else "no satellite is to hear it"
+    when isHeard(payload, from) else "no satellite is a recipient"
     forget()
     dropped := here() with { index: index + 1 }
     if phase == Acting {
@@ -907,17 +916,16 @@ machine Parent {
   /// Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
   /// locally.
   on Turn(service) {
-    when service == 2 else "another service has its turn"
+    when service == 2 else "another service is synchronising"
     for s, k in known {
       if k.own != {} { emit Deliver(payload: JoinList(k.own), from: s) }
     }
   }
   /// At the end of that synchronisation, the members' lists replace their entries in the directory.
   on Activate(service) {
-    when service == 2 else "another service had its turn"
-    for n in keys(directory.byNode)
-      - keys(known)
-      + keys(listed) { directory := withOwn(directory, n, get(listed, n) ?? {}) }
+    when service == 2 else "another service has synchronised"
+    let ringNodes = keys(directory.byNode) - keys(known) + keys(listed)
+    for n in ringNodes { directory := withOwn(directory, n, get(listed, n) ?? {}) }
   }
 
   /// The recipients of a message: its sender, and the nodes that have a process in its group.
@@ -928,15 +936,15 @@ machine Parent {
   /// Whether a satellite is among the recipients.
   fn isHeard(payload: Payload, from: Node): bool = carried(payload) and not audience(payload, from) subset members
 
-  /// Logs an event under a new sequence number, and forwards it to those of the satellites `now` that it concerns.
-  routine keep(what: News, now: set<Node>) {
+  /// Logs an event under a new sequence number, and forwards it to those of the `satellites` that it concerns.
+  routine keep(event: News, satellites: set<Node>) {
     index := index + 1
     at := here()
-    let entry = Entry(place: at, news: what)
+    let entry = Entry(place: at, news: event)
     record(entry)
-    hand(entry, now)
-    when unmarked >= config.mark or 4 * unmarkedWeight >= config.weight else "all have a place that is still kept"
-    send Mark(place: at) to now
+    hand(entry, satellites)
+    when unmarked >= config.mark or 4 * unmarkedWeight >= config.weight else "no watermark is due yet"
+    send Mark(place: at) to satellites
     unmarked := 0
     unmarkedWeight := 0
   }
@@ -959,7 +967,7 @@ machine Parent {
       rest := rest - weightOf(news[old].news)
       old := old + 1
     }
-    when old > 0 else "the latest is always kept"
+    when old > 0 else "the newest entry is never dropped"
     weight := rest
     dropped := news[old - 1].place
     news := drop(news, old)
@@ -972,76 +980,69 @@ machine Parent {
     unmarkedWeight := 0
   }
 
-  /// Sends a log entry to those of the satellites `whom` that it concerns.
-  routine hand(entry: Entry, whom: set<Node>) {
+  /// Sends a log entry to those of the `satellites` that it concerns.
+  routine hand(entry: Entry, satellites: set<Node>) {
     match entry.news {
-      Said(payload, from, number, life, all) => {
-        var there = if size(all) < size(whom) then all & whom else whom & all
-        match life {
-          Some(born) where there meets stamping => {
-            send Relayed(entry.place, payload, from, stamp: Stamp(born: born, number: number)) to there & stamping
-            there := there - stamping
-          }
-          _ => ignore "it goes without a stamp"
+      Said(payload, from, number, senderEpoch, all) => {
+        var recipients = if size(all) < size(satellites) then all & satellites else satellites & all
+        if senderEpoch is Some(firstEpoch) and recipients meets stamping {
+          send Relayed(entry.place, payload, from, stamp: Stamp(born: firstEpoch, number: number)) to recipients & stamping
+          recipients := recipients - stamping
         }
-        if there != {} {
-          send Down(place: entry.place, payload: payload, from: from, number: number) to there
+        if recipients != {} {
+          send Down(place: entry.place, payload: payload, from: from, number: number) to recipients
         }
       }
-      Installed(theirs, all, listing) => for groups, alike in byGroups(
-        listing,
-        whom
-      ) {
-        send Roster(entry.place, theirs, all, processes: processesIn(listing, groups), told: 0, gap: false) to alike
+      Installed(theirs, all, listing) => for groups, sameGroups in byGroups(listing, satellites) {
+        send Roster(entry.place, theirs, all, processes: processesIn(listing, groups), told: 0, gap: false) to sameGroups
       }
-      Introduced(satellite, theirs, all, processes) => if satellite in whom {
+      Introduced(satellite, theirs, all, processes) => if satellite in satellites {
         send Roster(entry.place, theirs, all, processes: processes, told: 0, gap: false) to satellite
       }
     }
   }
 
-  // ---------------------------------------------------------------- this parent's sessions
-
-  on Owes(debt) from peer {
-    when get(sessions, peer) is Some(_) and peer not in open else "it is not being bound"
-    sessions[peer].debt := Some(debt)
+  on Owes(debt: outbox) from peer {
+    when get(sessions, peer) is Some(_) and peer not in open else "no handshake with the satellite is in progress"
+    sessions[peer].debt := Some(outbox)
     stamping := stamping + { peer }
   }
-  on Welcome(bond, life, last, own) from peer {
-    when get(sessions, peer) is Some(session) and session.bond == bond else "of an earlier bond"
-    sessions[peer] := session with { life: life, last: last, debt: None }
-    let arrival = Arrival(life: life, own: own, resumes: last is Some(_), debt: session.debt)
-    emit Tell(word: Binds(satellite: peer, bond: bond, arrival: arrival))
+  /// The satellite has accepted the claim. The session opens when the `Bind` is delivered.
+  on Welcome(bond: epoch, life: incarnation, last, own: processes) from peer {
+    when get(sessions, peer) is Some(session) and session.bond == epoch else "the message belongs to an earlier session"
+    sessions[peer] := session with { life: incarnation, last: last, debt: None }
+    let handshake = Arrival(life: incarnation, own: processes, resumes: last is Some(_), debt: session.debt)
+    emit Tell(Binds(satellite: peer, bond: epoch, arrival: handshake))
   }
-  on Up(saying) from peer {
-    when carried(saying.payload) else "it is not for satellites to say"
+  on Up(saying: numbered) from peer {
+    when carried(numbered.payload) else "satellites may not send this payload"
     when get(sessions, peer) is Some(session) and session.life > 0
-      else "it is not ours, or has not said in which life it is"
-    emit Tell(word: Says(peer, life: session.life, saying: saying))
+      else "the satellite has no session, or has not reported its incarnation"
+    emit Tell(Says(peer, life: session.life, saying: numbered))
   }
   on Leaving from peer {
     match get(sessions, peer) {
-      Some(session) => emit Tell(word: Parts(satellite: peer, bond: session.bond))
+      Some(session) => emit Tell(Parts(satellite: peer, bond: session.bond))
       None => release(peer)
     }
   }
-  on Taken(bond) from peer {
-    when get(sessions, peer) == None or sessions[peer].bond == bond else "of an earlier bond"
+  on Taken(bond: epoch) from peer {
+    when get(sessions, peer) == None or sessions[peer].bond == epoch else "the message belongs to an earlier session"
     send Release to peer
     lose(peer)
   }
   on Lost(peer) { lose(peer) }
-  on Ahead(bond, reached) from peer {
-    when get(sessions, peer) is Some(_) and sessions[peer].bond == bond else "of an earlier bond"
-    emit Tell(word: Overtakes(satellite: peer, bond: bond, reached: reached))
+  on Ahead(bond: epoch, reached) from peer {
+    when get(sessions, peer) is Some(_) and sessions[peer].bond == epoch else "the message belongs to an earlier session"
+    emit Tell(Overtakes(satellite: peer, bond: epoch, reached: reached))
   }
 
   /// Ends a session that broke or was refused, and reports that to all parents.
   routine lose(satellite: Node) {
     parting := parting - { satellite }
-    when get(sessions, satellite) is Some(session) else "it is not ours"
+    when get(sessions, satellite) is Some(session) else "the satellite has no session here"
     close(satellite)
-    emit Tell(word: Unbind(satellite, bond: session.bond))
+    emit Tell(Unbind(satellite, bond: session.bond))
   }
   /// Ends a session, and notifies the satellite.
   routine release(satellite: Node) {
@@ -1061,12 +1062,13 @@ machine Parent {
   /// gets a snapshot, which reports a gap unless it is the satellite's first.
   routine resume(satellite: Node, missed: bool) {
     let last = sessions[satellite].last
-    let had = countUpTo(news, last ?? at)
-    if not missed and had > 0 and Some(news[had - 1].place) == last {
-      for entry in drop(news, had) {
+    let received = countUpTo(news, last ?? at)
+    if not missed and received > 0 and Some(news[received - 1].place) == last {
+      for entry in drop(news, received) {
         if isFor(entry.news, satellite) { hand(entry, { satellite }) }
       }
-      // With a lead, the bond does not name the real ring id, so the satellite waits for a `Roster` before it reports quorum.
+      // With a ring offset, the epoch does not name the real ring id, so the satellite waits for a `GroupSnapshot` before it reports
+      // quorum.
       if lead > 0 { snapshot(satellite, false) }
     } else {
       snapshot(satellite, last is Some(_))

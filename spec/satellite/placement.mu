@@ -7,26 +7,26 @@ const unlimited: int = 1_000_000
 type Room = { load: map<Node, int>, capacity: map<Node, int> }
 
 /// A parent's utilisation with `more` further satellites, in millionths of its capacity.
-fn share(room: Room, parent: Node, more: int): int = (room.load[parent] + more) * unlimited div room.capacity[parent]
+fn share(loads: Room, parent: Node, more: int): int = (loads.load[parent] + more) * unlimited div loads.capacity[parent]
 
 /// The parents that have free capacity.
-fn withRoom(room: Room, among: set<Node>): set<Node> = { p for p in among where room.load[p] < room.capacity[p] }
+fn withRoom(loads: Room, among: set<Node>): set<Node> = { p for p in among where loads.load[p] < loads.capacity[p] }
 
 /// Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
-fn choice(room: Room, among: set<Node>, prefers: list<Node>): Node? {
-  let free = withRoom(room, among)
-  return first([p for p in prefers where p in free] + [p for p in free by share(room, p, 1)])
+fn choice(loads: Room, among: set<Node>, prefers: list<Node>): Node? {
+  let free = withRoom(loads, among)
+  return first([p for p in prefers where p in free] + [p for p in free by share(loads, p, 1)])
 }
 
 /// The parent to which a satellite should move from `holder`, if any. It moves if `holder` is not eligible or is over capacity, or if a
 /// more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
-fn better(room: Room, among: set<Node>, prefers: list<Node>, holder: Node): Node? {
+fn better(loads: Room, among: set<Node>, prefers: list<Node>, holder: Node): Node? {
   let others = among - { holder }
-  return match choice(room, others, prefers) {
+  return match choice(loads, others, prefers) {
     None => None
-    Some(p) where holder not in among or room.load[holder] > room.capacity[holder] => Some(p)
+    Some(p) where holder not in among or loads.load[holder] > loads.capacity[holder] => Some(p)
     Some(p) where p in toSet(before(prefers, holder)) => Some(p)
-    Some(p) where holder not in toSet(prefers) and share(room, p, 1) < share(room, holder, 0) => Some(p)
+    Some(p) where holder not in toSet(prefers) and share(loads, p, 1) < share(loads, holder, 0) => Some(p)
     _ => None
   }
 }

@@ -8,16 +8,17 @@
 ///
 /// A normal run:
 ///
-/// 1. A parent sends `Hello` with a *bond*, the sequence number of its claim. The satellite accepts a bond that is later than every
-///    sequence number it has seen, and answers with `Owes` and `Welcome`.
-/// 2. The parent sends a snapshot (`Roster`), or replays the events that the satellite missed. New events follow as `Down` or
-///    `Relayed`.
-/// 3. The satellite numbers each message of its own processes and sends it in `Up`. It keeps the message until it is delivered back.
+/// 1. A parent sends `Hello` with an *epoch*, the sequence number of its claim. The satellite accepts an epoch that is later than every
+///    sequence number it has seen, and answers with `OutboxReport` and `Welcome`.
+/// 2. The parent sends a snapshot (`GroupSnapshot`), or replays the events that the satellite missed. New events follow as `Downstream`
+///    or `Relayed`.
+/// 3. The satellite numbers each message of its own processes and sends it in `Upstream`. It keeps the message until it is delivered
+///    back.
 /// 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
 ///
-/// Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): bonds only increase (`later`), as do the
-/// sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is delivered
-/// back (`kept`); and a satellite without a parent is not quorate (`isolated`).
+/// Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): epochs only increase (`later`),
+/// as do the sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is
+/// delivered back (`kept`); and a satellite without a parent is not quorate (`isolated`).
 
 use totem/types: Ring, GroupPid, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
 use totem/sync: Activate
@@ -28,36 +29,36 @@ use votequorum/votequorum: RingQuorum
 /// lowest id among the nodes that delivered the same messages.
 type Place = { ring: Ring, index: int, part: Node? }
 
-/// A message from a satellite's processes. `number` counts from 1 in each incarnation (*life*) of the satellite.
+/// A message from a satellite's processes. `number` counts from 1 in each incarnation of the satellite.
 type Saying = { number: int, payload: Payload }
 
 /// The processes that are in groups, by node.
 type Processes = map<Node, set<GroupPid>>
 
-/// The state of a satellite's outgoing messages. `born` is the first bond of this incarnation, which identifies it even if the stored
-/// counter `life` was lost. All messages up to number `settled` have been delivered back. `changes` lists the joins and leaves among
-/// the rest.
+/// The state of a satellite's outgoing messages. `firstEpoch` is the first epoch of this incarnation, which identifies it even if the
+/// stored counter `incarnation` was lost. All messages up to number `acknowledged` have been delivered back. `changes` lists the joins
+/// and leaves among the rest.
 type Debt = { born: Place, settled: int, changes: list<Saying> }
 
 /// The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
-/// restarted since. Receivers recognise the duplicate by its stamp.
+/// restarted since. Receivers recognise the duplicate by this id.
 type Stamp = { born: Place, number: int }
 
 // ------------------------------------------------------------------ between a parent and a satellite
 
-/// From a parent: it has claimed the satellite. `bond` is the sequence number of the claim, and identifies the session.
+/// From a parent: it has claimed the satellite. `epoch` is the sequence number of the claim, and identifies the session.
 message Hello(bond: Place)
-/// To the parent: the satellite accepts the bond. `life` is its incarnation number, `last` is the sequence number up to which it has
-/// received everything, and `own` lists its processes.
+/// To the parent: the satellite accepts the epoch. `incarnation` is its incarnation number, `last` is the sequence number up to which it
+/// has received everything, and `processes` lists its processes.
 message Welcome(bond: Place, life: int, last: Place?, own: set<GroupPid>)
-/// To a parent: its bond is refused or superseded.
+/// To a parent: its epoch is refused or superseded.
 message Taken(bond: Place)
-/// From the parent: a delivered message. `number` is the `Saying`'s number if a satellite sent it, and otherwise 0.
+/// From the parent: a delivered message. `number` is the `NumberedMessage`'s number if a satellite sent it, and otherwise 0.
 message Down(place: Place, payload: Payload, from: Node, number: int)
-/// From the parent: a snapshot of the ring and of the satellite's groups at `place`. The satellite's own messages up to number `told`
-/// have been delivered. `gap`: the satellite has missed events before `place`.
+/// From the parent: a snapshot of the ring and of the satellite's groups at `sequence`. The satellite's own messages up to number
+/// `deliveredUpTo` have been delivered. `gap`: the satellite has missed events before `sequence`.
 message Roster(place: Place, ring: Ring, members: set<Node>, processes: Processes, told: int, gap: bool)
-/// From the parent: there are no further events for the satellite up to `place`.
+/// From the parent: there are no further events for the satellite up to `sequence`.
 message Mark(place: Place)
 /// From the parent: the session is over, for example because quorum is lost or another parent has the satellite.
 message Release
@@ -67,9 +68,9 @@ message Up(saying: Saying)
 message Owes(debt: Debt)
 /// To the parent: the satellite is shutting down.
 message Leaving
-/// From the parent: `Down` with a stamp, used if both the sending and the receiving satellite have sent `Owes`.
+/// From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
 message Relayed(place: Place, payload: Payload, from: Node, stamp: Stamp)
-/// To a parent, before `Taken`, if the satellite has no other parent: it would accept a bond later than `reached`.
+/// To a parent, before `SessionRefused`, if the satellite has no other parent: it would accept an epoch later than `reached`.
 message Ahead(bond: Place, reached: Place)
 
 /// At either end: the connection to `peer` broke, or could not be established.
@@ -132,29 +133,29 @@ fn earlier(one: Place, other: Place): bool =
 
 /// Converts a fragment to the form in which the ring delivers it, which parents and satellites of all releases can read.
 fn asDelivered(payload: Payload): Payload = match payload {
-  GroupFragmentOf(_, group, pid, place, body, bytes) => GroupFragment(group, pid, place, body, bytes)
+  GroupFragmentOf(_, group, pid, position, body, bytes) => GroupFragment(group, pid, position, body, bytes)
   _ => payload
 }
 
 /// Applies a join or leave to a node's set of processes.
-fn changed(own: set<GroupPid>, payload: Payload): set<GroupPid> = match payload {
-  ProcJoin(group, pid) => own + { GroupPid(group: group, pid: pid) }
-  ProcLeave(group, pid, _) => own - { GroupPid(group: group, pid: pid) }
-  _ => own
+fn changed(processes: set<GroupPid>, payload: Payload): set<GroupPid> = match payload {
+  ProcJoin(group, pid) => processes + { GroupPid(group: group, pid: pid) }
+  ProcLeave(group, pid, _) => processes - { GroupPid(group: group, pid: pid) }
+  _ => processes
 }
 
 fn isChange(payload: Payload): bool = payload is ProcJoin(_, _) or payload is ProcLeave(_, _, _)
 
-/// Whether a message is a duplicate, given the latest stamp `heard` from its sender. Joins and leaves are always applied again, because
+/// Whether a message is a duplicate, given the latest id `previous` from its sender. Joins and leaves are always applied again, because
 /// they may have been undone since.
-fn isRepeated(heard: Stamp?, stamp: Stamp, payload: Payload): bool = match heard {
-  Some(old) => old.born == stamp.born and stamp.number <= old.number and not isChange(payload)
+fn isRepeated(previous: Stamp?, messageId: Stamp, payload: Payload): bool = match previous {
+  Some(old) => old.born == messageId.born and messageId.number <= old.number and not isChange(payload)
   None => false
 }
-/// The stamp to remember after a delivery.
-fn furthest(heard: Stamp?, stamp: Stamp): Stamp = match heard {
-  Some(old) where old.born == stamp.born and old.number > stamp.number => old
-  _ => stamp
+/// The id to remember after a delivery.
+fn furthest(previous: Stamp?, messageId: Stamp): Stamp = match previous {
+  Some(old) where old.born == messageId.born and old.number > messageId.number => old
+  _ => messageId
 }
 
 machine Satellite {
@@ -163,15 +164,15 @@ machine Satellite {
   durable {
     /// The incarnation number, incremented at each start.
     life: int = 0
-    /// The latest accepted bond. No earlier one is accepted, even after a restart.
+    /// The latest accepted epoch. No earlier one is accepted, even after a restart.
     bond: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
   }
   state {
     /// The current parent.
     parent: Node? = None
-    /// The latest sequence number received from a parent; `None` until the first `Roster`.
+    /// The latest sequence number received from a parent; `None` until the first `GroupSnapshot`.
     last: Place? = None
-    /// The ring in the last `Roster`.
+    /// The ring in the last `GroupSnapshot`.
     latest: Ring = Ring(rep: self, seq: 0)
     /// The members of that ring.
     members: set<Node> = {}
@@ -181,7 +182,7 @@ machine Satellite {
     count: int = 0
     /// Its messages that have not been delivered back yet, oldest first.
     owed: list<Saying> = []
-    /// The first bond of this incarnation.
+    /// The first epoch of this incarnation.
     born: Place? = None
     /// For each satellite, the latest of its messages that was delivered here, to suppress duplicates.
     heard: map<Node, Stamp> = {}
@@ -200,17 +201,17 @@ machine Satellite {
       // If two partitions are quorate, the previous parent has no other way to learn that it has lost the satellite.
       if other != None { send Taken(bond: bond) to other ?? peer }
       bond := theirs
-      // Quorum is reported at once if the ring is unchanged, and otherwise with the next `Roster`.
+      // Quorum is reported at once if the ring is unchanged, and otherwise with the next `GroupSnapshot`.
       if parent == None and theirs.ring == latest { forward(true) }
       parent := Some(peer)
       become Bound
-      let settled = if owed == [] then count else owed[0].number - 1
+      let acknowledged = if owed == [] then count else owed[0].number - 1
       let changes = [s for s in owed where isChange(s.payload)]
       born := Some(born ?? theirs)
-      send Owes(debt: Debt(born: born ?? theirs, settled: settled, changes: changes)) to peer
+      send Owes(debt: Debt(born: born ?? theirs, settled: acknowledged, changes: changes)) to peer
       send Welcome(bond: theirs, life: life, last: last, own: own) to peer
       emit Attached(parent: peer, bond: theirs)
-      for saying in owed { say(saying) }
+      for numbered in owed { say(numbered) }
     } else {
       if other == None and not leaving { send Ahead(bond: theirs, reached: reached) to peer }
       send Taken(bond: theirs) to peer
@@ -218,12 +219,12 @@ machine Satellite {
   }
 
   on Release from peer in Bound {
-    when parent == Some(peer) else "an earlier parent"
+    when parent == Some(peer) else "the peer is not the current parent"
     leave()
   }
   ignore Release in Alone because "it is free"
   on Lost(peer) in Bound {
-    when parent == Some(peer) else "an earlier parent"
+    when parent == Some(peer) else "the peer is not the current parent"
     leave()
   }
   ignore Lost in Alone because "it is free"
@@ -241,7 +242,7 @@ machine Satellite {
   }
 
   on LeaveParent {
-    when not leaving else "it is leaving already"
+    when not leaving else "the satellite is already shutting down"
     leaving := true
     match parent {
       Some(p) => {
@@ -264,7 +265,7 @@ machine Satellite {
       // These concern this node alone.
       ShutdownNode => emit Deliver(payload, from: self)
       ReloadConfig => emit Deliver(payload, from: self)
-      KillNode(_, _) => ignore "a satellite has no say over other nodes"
+      KillNode(_, _) => ignore "a satellite may not kill other nodes"
       _ => owe(payload)
     }
   }
@@ -272,36 +273,36 @@ machine Satellite {
   /// Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
   routine owe(payload: Payload) {
     count := count + 1
-    let saying = Saying(number: count, payload: asDelivered(payload))
-    owed := append(owed, saying)
-    say(saying)
+    let numbered = Saying(number: count, payload: asDelivered(payload))
+    owed := append(owed, numbered)
+    say(numbered)
   }
 
-  /// Sends a message to the parent, but not before the first `Roster`, which could otherwise acknowledge it out of order.
-  routine say(saying: Saying) {
-    when parent is Some(p) and last is Some(_) else "it waits for a parent and its roster"
-    send Up(saying) to p
+  /// Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
+  routine say(numbered: Saying) {
+    when parent is Some(p) and last is Some(_) else "the message waits for a parent and its first snapshot"
+    send Up(numbered) to p
   }
 
   // ---------------------------------------------------------------- incoming events
 
-  on Down(place, payload, from, number) from peer in Bound {
-    when parent == Some(peer) else "an earlier parent"
-    last := Some(place)
-    emit Reached(place)
+  on Down(place: sequence, payload, from, number) from peer in Bound {
+    when parent == Some(peer) else "the peer is not the current parent"
+    last := Some(sequence)
+    emit Reached(sequence)
     if from == self { settle(payload, number) }
     emit Deliver(payload, from: from)
   }
-  on Relayed(place, payload, from, stamp) from peer in Bound {
-    when parent == Some(peer) else "an earlier parent"
-    last := Some(place)
-    emit Reached(place)
-    when not isRepeated(get(heard, from), stamp, payload) else "it was delivered before a gap"
-    heard[from] := furthest(get(heard, from), stamp)
-    if from == self { settle(payload, stamp.number) }
+  on Relayed(place: sequence, payload, from, stamp: messageId) from peer in Bound {
+    when parent == Some(peer) else "the peer is not the current parent"
+    last := Some(sequence)
+    emit Reached(sequence)
+    when not isRepeated(get(heard, from), messageId, payload) else "the message was delivered before a gap"
+    heard[from] := furthest(get(heard, from), messageId)
+    if from == self { settle(payload, messageId.number) }
     emit Deliver(payload, from: from)
   }
-  ignore Down, Relayed in Alone because "it is not of our parent"
+  ignore Down, Relayed in Alone because "the satellite has no parent"
 
   /// Handles one of this satellite's own messages that has been delivered back.
   routine settle(payload: Payload, number: int) {
@@ -309,23 +310,23 @@ machine Satellite {
     own := changed(own, payload)
   }
 
-  on Mark(place) from peer in Bound {
-    when parent == Some(peer) else "an earlier parent"
-    last := Some(place)
+  on Mark(place: sequence) from peer in Bound {
+    when parent == Some(peer) else "the peer is not the current parent"
+    last := Some(sequence)
   }
-  ignore Mark in Alone because "it is not of our parent"
+  ignore Mark in Alone because "the satellite has no parent"
 
   /// Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
-  on Roster(place, ring, members: all, processes, told, gap) from peer in Bound {
-    when parent == Some(peer) else "an earlier parent"
-    last := Some(place)
-    if gap { emit Missed(place) }
+  on Roster(place: sequence, ring, members: all, processes, told: deliveredUpTo, gap) from peer in Bound {
+    when parent == Some(peer) else "the peer is not the current parent"
+    last := Some(sequence)
+    if gap { emit Missed(sequence) }
     // These messages were delivered elsewhere already. With a gap, events may be missing both before and after each of them.
-    for saying in owed {
-      if saying.number <= told {
-        settle(saying.payload, saying.number)
-        emit Deliver(payload: saying.payload, from: self)
-        if gap { emit Missed(place) }
+    for numbered in owed {
+      if numbered.number <= deliveredUpTo {
+        settle(numbered.payload, numbered.number)
+        emit Deliver(payload: numbered.payload, from: self)
+        if gap { emit Missed(sequence) }
       }
     }
     // On the same ring and without a gap, the snapshot only supplies the members of a group that a local process is joining.
@@ -340,7 +341,7 @@ machine Satellite {
     emit Activate(service: 2)
     forward(true)
     if fresh { emit SyncDone(ring) }
-    for saying in owed { say(saying) }
+    for numbered in owed { say(numbered) }
   }
-  ignore Roster in Alone because "it is not of our parent"
+  ignore Roster in Alone because "the satellite has no parent"
 }

@@ -1,6 +1,6 @@
 /// The stacks that daemons run for satellites. A parent is a corosync node with two more machines, `ParentWords` and `Parent`. A
-/// satellite runs the CPG service on top of its connection to a parent instead of a ring. `Beyond32` (satellite/models/whole-nodes) has both
-/// stacks.
+/// satellite runs the CPG service on top of its connection to a parent instead of a ring. `Beyond32` (satellite/models/whole-nodes) has
+/// both stacks.
 
 use totem/types: Multicast, Deliver
 use totem/evs: Evs
@@ -25,13 +25,13 @@ const parents: text = "muster-satellites"
 
 /// Carries the messages between parents as CPG multicasts.
 machine ParentWords {
-  on Tell(word) {
-    let body = written(word)
+  on Tell(word: content) {
+    let body = written(content)
     emit Multicast(payload: GroupMcast(group: parents, pid: 1, body: body, size: sizeOf(body)))
   }
   on Deliver(payload, from: peer) {
-    when payload is GroupMcast(group, _, body, _) and group == parents else "it is not for parents"
-    for word in read(body) { emit Told(word, from: peer) }
+    when payload is GroupMcast(group, _, body, _) and group == parents else "the message is not for the parents' group"
+    for content in read(body) { emit Told(content, from: peer) }
   }
 }
 

@@ -1,4 +1,5 @@
-/// Satellites in groups: capacities, commands, leaving, and peers that have no business here.
+/// Models of satellites with processes in groups: capacities, operator commands, reloads, shutdown, and messages from peers without a
+/// session.
 
 use totem/types: Multicast, Deliver
 use satellite/satellite: Satellite, Saying, Up, Release, Detached, ParentLeft, LeaveParent, SteerSatellites,
@@ -8,7 +9,7 @@ use satellite/messages: parentOf
 use satellite/models/satellite: SatelliteRules, OrderPort, SatelliteTalker, Orders, Speak, Part, Reunite, Bonds,
   Forwarded, Beyond, Whole, Remark, Straggle
 
-/// Choices of the world.
+/// Inputs from the environment: operator commands, a reload, and messages from a peer without a session.
 signal AskMove(parent: Node)
 signal AskDrain
 signal AskRebalance
@@ -29,7 +30,7 @@ machine SatelliteMember {
   on start { emit Multicast(payload: ProcJoin(group: "g", pid: 1)) }
 }
 
-/// It has no session with anybody.
+/// A peer that sends messages without having a session.
 machine SatelliteStranger {
   on Intrude {
     send Up(saying: Saying(number: 2, payload: Note(9))) to 1
@@ -41,11 +42,11 @@ stack SteeredParents = OrderPort, SatelliteOperator, Parent
 stack MemberSatellites = SatelliteMember, SatelliteTalker, Satellite
 stack Strangers = SatelliteStranger
 
-/// Which satellites the process groups of each node take for members.
+/// Records the satellites that each node regards as group members, and checks that joins and leaves alternate.
 monitor Presence {
   state {
     members: map<Node, set<Node>> = {}
-    /// Who has left a group anywhere, and who has been without a parent.
+    /// The satellites that have left a group on any node, that have been without a parent, and that have shut down.
     departed: set<Node> = {}
     detached: set<Node> = {}
     stopped: set<Node> = {}
@@ -63,7 +64,7 @@ monitor Presence {
         departed := departed + { from }
       }
       JoinList(_) => members[node] := before + { from }
-      _ => ignore "it changes no group"
+      _ => ignore "the payload is no join or leave"
     }
   }
   on Detached at node { detached := detached + { node } }
@@ -71,26 +72,26 @@ monitor Presence {
   on crash at node { members := members - { node } }
 }
 
-/// A parent's groups miss what a satellite says only if they have seen it leave.
+/// The groups on a parent miss a satellite's message only if they have seen the satellite leave.
 monitor Unskipped {
   state {
     /// By parent, the last note of satellite 3; none after it has left.
     latest: map<Node, int> = { 1: 0, 2: 0 }
   }
   on Deliver(payload, from) at node {
-    when from == 3 and node != 3 else "it is not of the satellite, or not at a parent"
+    when from == 3 and node != 3 else "the delivery is not from the satellite, or not at a parent"
     match payload {
       Note(id) => {
         assert noHiddenGap: id == (get(latest, node) ?? id - 1) + 1
         latest[node] := id
       }
       ProcLeave(_, _, _) => latest := latest - { node }
-      _ => ignore "it hides nothing"
+      _ => ignore "the payload is no note or leave"
     }
   }
 }
 
-/// Two parents, of which one may be enough, and two satellites in a group.
+/// Two parents, each of which has quorum alone, and two satellites in one group.
 model SatelliteFleetRules of SatelliteRules {
   nodes parents: 2 of SteeredParents {
     OrderPort { order: 5, quorum: 1 },
@@ -108,14 +109,15 @@ model SatelliteFleetRules of SatelliteRules {
   always quorate: true
   always ofQuorateRing: true
   sometimes moved: true
-  /// No parent is given more than it may have.
+  /// No parent is assigned more satellites than its capacity.
   always withinCapacity:
     forall p in parents:
       forall q, most in p.capacity: size({ s for s, k in p.known where parentOf(k.whose) == Some(q) }) <= most
   fair weak deliver
 }
 
-/// An operator moves a satellite while another speaks: nothing is missing, none is ever without a parent, and every move ends.
+/// An operator moves a satellite while another multicasts. No message is missed, no satellite is ever without a parent, and every move
+/// completes.
 model SatellitesMoved of SatelliteFleetRules {
   world {
     operator Speak at { 4 } <= 1
@@ -153,7 +155,7 @@ model SatellitesLastResort of SatelliteFleetRules {
   expect holds, distinct 5_993
 }
 
-/// Somebody dies. A satellite leaves its group only if it is the one.
+/// One node crashes. A satellite leaves its group only if it is that node.
 model SatellitesGrouped of SatelliteFleetRules {
   world { crashes <= 1 }
   within ring:
@@ -164,7 +166,7 @@ model SatellitesGrouped of SatelliteFleetRules {
   expect holds, distinct 2_170
 }
 
-/// Each parent has room for one: the satellite of a dead parent leaves its group, once.
+/// Each parent has a capacity of one. The satellite of a crashed parent leaves its group exactly once.
 model SatellitesFull of SatelliteFleetRules {
   nodes parents: 2 of SteeredParents {
     OrderPort { order: 5, quorum: 1 },
@@ -179,7 +181,7 @@ model SatellitesFull of SatelliteFleetRules {
   expect holds, distinct 340
 }
 
-/// A satellite stops: the ring knows before it is told so.
+/// A satellite shuts down. Its processes have left their group before it receives the confirmation.
 model SatellitesLeave of SatelliteFleetRules {
   world {
     operator Speak at { 3 } <= 1
@@ -191,7 +193,7 @@ model SatellitesLeave of SatelliteFleetRules {
   expect holds, distinct 1_186
 }
 
-/// A member is no parent, and a stranger speaks.
+/// One ring member is not a parent, and a peer without a session sends messages.
 model SatellitesStrange of SatelliteFleetRules {
   nodes parents: 2 of SteeredParents {
     OrderPort { order: 5, quorum: 1 },
@@ -208,7 +210,7 @@ model SatellitesStrange of SatelliteFleetRules {
   expect holds, distinct 65
 }
 
-/// From the very start, with one claim at a time: both satellites are bound, and not the one that has the parent's id.
+/// From the initial state, with one claim at a time. Both satellites are bound, but not a third that has the parent's node id.
 model SatellitesAdmitted of SatelliteFleetRules {
   nodes parents: 1 { OrderPort { order: 4 }, Parent { satellites: { 1: [], 2: [], 3: [] } } }
   nodes order { all: { 1 } }
@@ -218,7 +220,7 @@ model SatellitesAdmitted of SatelliteFleetRules {
   expect holds, distinct 696
 }
 
-/// Parents come from different rings, and one of them first delivers what the other does not.
+/// The parents come from different rings. One of them first delivers messages that the other does not.
 model SatellitesMerged of SatelliteFleetRules {
   nodes parents: 2 of SteeredParents {
     OrderPort { order: 4, quorum: 1, stragglers: { 2 } },
@@ -231,7 +233,8 @@ model SatellitesMerged of SatelliteFleetRules {
   expect holds, distinct 130
 }
 
-/// It does so at any time, as when the sender is no parent and nobody waits for it.
+/// One parent delivers such a message at any time. This happens if the sender is not a parent, because the state exchange does not wait
+/// for it.
 model SatellitesStraggle of SatellitesMerged {
   world {
     operator Straggle at { 2 } <= 1
@@ -240,7 +243,7 @@ model SatellitesStraggle of SatellitesMerged {
   expect holds, distinct 766
 }
 
-/// A parent is away while a satellite speaks, and returns.
+/// A parent is partitioned off while a satellite multicasts, and then rejoins.
 model SatellitesReturn of SatelliteFleetRules {
   nodes parents: 2 of SteeredParents {
     OrderPort { order: 4, quorum: 2, heavy: { 1 } },
@@ -259,7 +262,8 @@ model SatellitesReturn of SatelliteFleetRules {
   expect holds, distinct 187_878
 }
 
-/// A satellite is taken from the list and put back, on one parent after the other. When their files agree, so does the ring.
+/// Reloads remove a satellite and add it again, on one parent at a time. Once the parents' configurations agree, the replicated table
+/// matches them.
 model SatellitesReloads of SatelliteFleetRules {
   nodes parents: 2 of SteeredParents { OrderPort { order: 4, quorum: 1 }, Parent { satellites: { 3: [] } } }
   nodes satellites: 1 of MemberSatellites
@@ -281,7 +285,7 @@ model SatellitesReloads of SatelliteFleetRules {
   expect holds, distinct 13_175
 }
 
-/// It speaks, and a broken connection keeps that from it until it is listed again.
+/// A satellite multicasts, and a broken connection keeps the delivery from it until it has been removed and added again.
 model SatellitesRelisted of SatellitesReloads {
   nodes parents: 1 of SteeredParents { OrderPort { order: 2, quorum: 1 }, Parent { satellites: { 3: [] } } }
   nodes order: 1 of Orders { all: { 1 } }

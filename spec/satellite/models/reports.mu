@@ -1,9 +1,10 @@
-/// A satellite that runs resources reports to the ring.
+/// A model of the reports that a satellite with resources sends to the ring.
 
 use cluster/models/remote: RemoteRules
 use cluster/outcomes: untouched
 
-/// From the very start. A member that had not stored the report could later take the satellite for as clean as it was before.
+/// Every member stores that the satellite is present before the satellite runs an agent. A member that had not stored this could later
+/// regard the satellite as still cleanly down. The search begins at the initial state.
 model RemoteNoted of RemoteRules {
   begins runs: true
   always storedByAll:

@@ -1,9 +1,9 @@
-/// Satellites under rings whose ids say nothing of their order: parents have lost their state, or two partitions have quorum.
+/// Models in which ring ids do not reflect the order of the rings, because parents have lost their state or two partitions have quorum.
 
 use satellite/models/satellite: SatelliteRules, ModelParents, ModelSatellites, Orders, Part, Reunite, Speak, Bonds,
   Forwarded, Beyond
 
-/// The only parent loses its state, and its next ring is earlier than the satellite's bond.
+/// The only parent loses its state, and its next ring id is lower than the one in the satellite's epoch.
 model SatellitesAmnesia of SatelliteRules {
   nodes parents: 1 { OrderPort { order: 3, quorum: 1, rejoins: true }, Parent { satellites: { 2: [] } } }
   nodes satellites: 1
@@ -20,14 +20,14 @@ model SatellitesAmnesia of SatelliteRules {
   always quorate: true
   always ofQuorateRing: true
   sometimes moved: exists s in satellites: s.latest.seq == 1 and s.phase == Bound
-  /// It does not wait until the places of this ring have caught up.
+  /// The satellite is adopted at once, and does not have to wait until the ring ids have caught up.
   always welcome: forall p in parents: no _, k in p.known: k.gone
   fair weak deliver
   always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate) and s.owed == []
   expect holds, distinct 318
 }
 
-/// Its next ring has the very id of the last.
+/// The parent loses its state, and its next ring has the same id as the previous one.
 model SatellitesRecur of SatellitesAmnesia {
   nodes parents: 1 of ModelParents {
     OrderPort { order: 3, quorum: 1, rejoins: true },
@@ -42,20 +42,20 @@ model SatellitesRecur of SatellitesAmnesia {
   expect holds, distinct 60_709
 }
 
-/// A connection breaks, too.
+/// The parent loses its state, and a connection also breaks.
 model SatellitesAmnesiaCut of SatellitesAmnesia {
   world {
     cuts <= 1
     operator Speak at { 2 } <= 0
   }
   within tries: forall p in parents: p.index <= 12
-  /// In this world a connection that cannot be made is not noticed.
+  /// The model's network does not report a failed connection attempt, so these states are excluded.
   within noticed: forall p in parents: forall s in satellites: connected(p, s) or p.pending == {}
   always welcome: true
   expect holds, distinct 1_747
 }
 
-/// Two parents, each with quorum alone, as with `two_node`. They part, and one of them dies.
+/// Two parents each have quorum alone, as with `two_node`. They are partitioned, and one of them crashes.
 model SatellitesRivals of SatelliteRules {
   nodes parents: 2 { OrderPort { order: 4, quorum: 1 }, Parent { satellites: { 3: [1] } } }
   nodes satellites: 1
@@ -67,7 +67,7 @@ model SatellitesRivals of SatelliteRules {
   }
   monitors Bonds, Forwarded, Beyond
   within ring: (forall o in order: o.up) and forall s in satellites: s.up
-  /// The loser tries again and again.
+  /// The parent that loses the satellite retries without end, so the search needs a bound.
   within tries: forall p in parents: p.index <= 9
   always quorate: true
   always ofQuorateRing: true
@@ -77,7 +77,7 @@ model SatellitesRivals of SatelliteRules {
   expect holds, distinct 15_032
 }
 
-/// They meet again instead.
+/// The two partitions merge again, and no parent crashes.
 model SatellitesReunited of SatellitesRivals {
   world {
     crashes <= 0
@@ -87,13 +87,13 @@ model SatellitesReunited of SatellitesRivals {
   expect holds, distinct 70_689
 }
 
-/// Neither of two parents has quorum alone, and a process on one of them speaks while they are apart.
+/// Neither of two parents has quorum alone, and a process on one of them multicasts while they are partitioned.
 model SatellitesLapse of SatellitesReunited {
   nodes parents { OrderPort { quorum: 2 } }
   world {
     operator Speak at { 2 } <= 3
   }
-  /// The first is heard by all before they part, and the last is said when they have met again.
+  /// The first note is delivered everywhere before the partition, and the last is sent after the merge.
   within story:
     forall o in order:
       forall p in parents:

@@ -1,5 +1,5 @@
-/// Satellites and their parents. The ring below the parents is a node that promises what extended virtual synchrony does: one
-/// order for those who are in it.
+/// Models of satellites and their parents. A sequencer node (`Order`) replaces the ring below the parents. Like extended virtual
+/// synchrony, it delivers messages in one total order to the members of each ring.
 
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
 use votequorum/votequorum: QuorumChanged, RingQuorum
@@ -7,25 +7,29 @@ use satellite/satellite: Satellite, Place, Lost, Attached, Reached, Missed, Quor
 use satellite/parent: Parent
 use satellite/messages: Whose, Word, Tell, Told, parentOf
 
-/// What parents say to each other, and what processes on them say.
+/// The content of a multicast: a message between parents, or a payload from a process on a parent.
 type Load = Words(word: Word) | Plain(payload: Payload)
+/// To the sequencer: a multicast on this ring.
 message Carry(ring: Ring, load: Load)
+/// From the sequencer: a delivery.
 message Ordered(load: Load, from: Node)
-/// From a parent that has restarted.
+/// To the sequencer: the parent has restarted.
 message Rejoin
+/// From the sequencer: a new ring. `along` is the receiver's transitional configuration.
 message Formed(ring: Ring, along: set<Node>, members: set<Node>)
 
-/// Choices of the world: a parent is cut off from the others, which it does not know before its ring tells it; a process of a
-/// satellite speaks.
+/// A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed.
 signal Part(alone: Node)
+/// A process on the node multicasts a `Note`.
 signal Speak
-/// All parents are on one ring again.
+/// The partitions merge into one ring.
 signal Reunite
 
+/// The sequencer, which forms the rings and orders their messages.
 machine Order {
   config {
     all: set<Node>
-    /// Rings are numbered from above this, and from 1 again when a parent restarts that `forgets` its state.
+    /// Ring sequence numbers begin above this value. With `forgets`, they begin at 1 again when a parent restarts.
     before: int = 0
     forgets: bool = false
   }
@@ -44,13 +48,13 @@ machine Order {
     if others != {} { form(others) }
   }
   on Part(alone) {
-    when size(keys(rings)) > 1 else "there is nobody else"
+    when size(keys(rings)) > 1 else "there is no other parent"
     form(keys(rings) - { alone })
     form({ alone })
   }
 
   on Reunite {
-    when size({ r for _, r in rings }) > 1 else "they are on one"
+    when size({ r for _, r in rings }) > 1 else "the parents are already on one ring"
     form(keys(rings))
   }
 
@@ -71,15 +75,15 @@ machine Order {
   }
 
   on Carry(ring, load) from peer {
-    when get(rings, peer) == Some(ring) else "too late: the next ring asks anew"
+    when get(rings, peer) == Some(ring) else "the sender is no longer on that ring"
     send Ordered(load, from: peer) to { n for n, r in rings where r == ring }
   }
 }
 
-/// The rest of a long message comes at any time, and only this node has its beginning.
+/// The last fragment of a message arrives, and only this node has the earlier fragments and delivers it.
 signal Straggle
 
-/// A parent's end of it.
+/// A parent's interface to the sequencer. It emits the signals of Totem and votequorum.
 machine OrderPort {
   config {
     order: Node
@@ -87,7 +91,7 @@ machine OrderPort {
     rejoins: bool = false
     /// These nodes have two votes.
     heavy: set<Node> = {}
-    /// These nodes alone deliver a long message that was begun on the ring before.
+    /// Only these nodes deliver a fragmented message that was begun on the previous ring.
     stragglers: set<Node> = {}
   }
   durable {
@@ -100,11 +104,11 @@ machine OrderPort {
     if started { send Rejoin to config.order }
     started := config.rejoins
   }
-  on Tell(word) { send Carry(ring: current, load: Words(word)) to config.order }
+  on Tell(word: content) { send Carry(ring: current, load: Words(content)) to config.order }
   on Multicast(payload) { send Carry(ring: current, load: Plain(payload)) to config.order }
   on Ordered(load, from) {
     match load {
-      Words(word) => emit Told(word, from: from)
+      Words(content) => emit Told(content, from: from)
       Plain(payload) => emit Deliver(payload, from: from)
     }
   }
@@ -112,7 +116,7 @@ machine OrderPort {
     current := ring
     emit Transitional(ring, members: along)
     emit Regular(ring, members: members)
-    if self in config.stragglers { emit Told(word: Claim({}), from: self) }
+    if self in config.stragglers { emit Told(Claim({}), from: self) }
     let votes = size(members) + size(members & config.heavy)
     emit QuorumChanged(
       quorate: votes >= config.quorum,
@@ -122,17 +126,17 @@ machine OrderPort {
       expected: 2 * config.quorum - 1
     )
     emit SyncDone(ring)
-    if self in config.stragglers { emit Told(word: Claim({}), from: self) }
+    if self in config.stragglers { emit Told(Claim({}), from: self) }
   }
   on Straggle {
     emit Straggling(now: true)
-    emit Told(word: Claim({}), from: self)
+    emit Told(Claim({}), from: self)
     emit Deliver(payload: Note(0), from: self)
     emit Straggling(now: false)
   }
 }
 
-/// A process that never says the same twice.
+/// A process that multicasts notes with increasing numbers, also across restarts.
 machine SatelliteTalker {
   durable {
     said: int = 0
@@ -147,26 +151,27 @@ stack ModelParents = OrderPort, SatelliteTalker, Parent
 stack ModelSatellites = SatelliteTalker, Satellite
 stack Orders = Order
 
+/// Identifies a note by its sender and number.
 type Remark = { from: Node, id: int }
 
-/// A satellite has one bond after the other, also over restarts, and goes on in the order.
+/// A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
 monitor Bonds {
   state {
     bonds: map<Node, Place> = {}
     reached: map<Node, Place> = {}
   }
-  on Attached(parent, bond) at node {
-    assert later: comesLater(get(bonds, node), bond)
-    bonds[node] := bond
+  on Attached(parent, bond: epoch) at node {
+    assert later: comesLater(get(bonds, node), epoch)
+    bonds[node] := epoch
   }
-  on Reached(place) at node {
-    assert onwards: comesLater(get(reached, node), place)
-    reached[node] := place
+  on Reached(place: sequence) at node {
+    assert onwards: comesLater(get(reached, node), sequence)
+    reached[node] := sequence
   }
   on crash at node { reached := reached - { node } }
 }
 
-/// What each satellite that is quorate shows its clients.
+/// Records the quorum state that each quorate satellite reports to its clients.
 monitor Forwarded {
   state {
     quorate: map<Node, RingQuorum> = {}
@@ -185,13 +190,14 @@ fn comesLater(old: Place?, new: Place): bool = match old {
       or o.ring == new.ring and o.index < new.index
 }
 
-/// What satellites hear of each other.
+/// Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites.
 monitor Beyond {
   state {
-    /// What each node heard, the latest last.
+    /// The notes that each node has delivered, oldest first.
     heard: map<Node, list<Remark>> = {}
     satellites: set<Node> = {}
-    /// Who was told that something is missing, and who has heard nothing since that, or since it started anew.
+    /// `missing` has the satellites that were notified of a gap. `unsure` has the nodes that have delivered no note since a gap or a
+    /// restart.
     missing: set<Node> = {}
     unsure: set<Node> = {}
   }
@@ -202,7 +208,7 @@ monitor Beyond {
   }
   on crash at node {
     unsure := unsure + { node }
-    // Its clients are others now.
+    // A restarted parent has new clients, which may receive a note again.
     if node not in satellites { heard := heard - { node } }
   }
   on Deliver(payload, from) at node {
@@ -210,9 +216,9 @@ monitor Beyond {
     let now = Remark(from: from, id: id)
     let mine = get(heard, node) ?? []
     assert once: now not in toSet(mine)
-    // What one satellite says is heard in its order.
+    // The notes of one sender are delivered in the order in which they were sent.
     assert inOrder: forall x in toSet(mine): x.from == from implies x.id < id
-    // Between two things that a satellite hears nobody heard a third, unless it was told that something is missing.
+    // No node has delivered a note between two consecutive deliveries of a satellite, unless the satellite was notified of a gap.
     assert unbroken:
       node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)
     heard[node] := append(mine, now)
@@ -220,7 +226,7 @@ monitor Beyond {
   }
 }
 
-/// Whoever heard both heard one right after the other, and nothing before what was the first.
+/// Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
 fn follows(all: list<Remark>, one: Remark?, next: Remark): bool =
   next not in toSet(all)
     or match one {
@@ -228,7 +234,7 @@ fn follows(all: list<Remark>, one: Remark?, next: Remark): bool =
       Some(o) => o not in toSet(all) or last(before(all, next)) == Some(o)
     }
 
-/// As long as parents remember enough, nothing is missing, whoever dies.
+/// No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough.
 monitor Whole {
   on Missed at node { assert whole: false }
 }
@@ -273,7 +279,7 @@ model SatelliteRules {
   always regains:
     forall s in satellites:
       s.up and s.phase == Bound and s.latest == s.bond.ring implies s.id in keys(Forwarded.quorate)
-  /// A parent hands news only to those that the order has given it, and to none without quorum.
+  /// A parent forwards events only to satellites that it holds in the replicated table, and to none without quorum.
   always serves:
     forall p in parents:
       forall s in p.open:
@@ -287,12 +293,12 @@ model SatelliteRules {
   sometimes moved: exists s in satellites: s.parent == Some(3) and s.last is Some(_)
 }
 
-/// All that is asked of them.
+/// Checks all properties of `SatelliteRules`.
 model Satellites32 of SatelliteRules {
   expect holds, distinct 116_819
 }
 
-/// A parent is cut off from the others, and still has its satellites for a while: without quorum it keeps none.
+/// A parent is partitioned from the others. It still has its satellites for a while, and releases them when it loses quorum.
 model SatellitesPart of Satellites32 {
   world {
     crashes <= 0
@@ -305,14 +311,14 @@ model SatellitesPart of Satellites32 {
   expect holds, distinct 52_193
 }
 
-/// A connection breaks.
+/// A connection between a parent and a satellite breaks.
 model SatellitesCut of Satellites32 {
   world { crashes <= 0  cuts <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
   expect holds, distinct 33_918
 }
 
-/// A satellite starts anew.
+/// A satellite restarts.
 model SatellitesReboot of Satellites32 {
   world { crashes <= 0  reboots <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
@@ -320,7 +326,7 @@ model SatellitesReboot of Satellites32 {
   expect holds, distinct 787_459
 }
 
-/// Whoever loses its parent gets another.
+/// Liveness: a satellite that loses its parent is adopted by another.
 model SatellitesAdopted of Satellites32 {
   world {
     operator Speak at { 4 } <= 0
@@ -330,7 +336,7 @@ model SatellitesAdopted of Satellites32 {
   expect holds, distinct 7_506
 }
 
-/// Parents remember one thing: what is missing is told.
+/// The replay buffer holds only one entry. A satellite that misses events must be notified of the gap.
 model SatellitesForget of Satellites32 {
   nodes parents { Parent { history: 1 } }
   world {
@@ -343,7 +349,7 @@ model SatellitesForget of Satellites32 {
   expect holds, distinct 1_340_872
 }
 
-/// A process on a parent speaks while its ring comes and goes.
+/// A process on a parent multicasts during a membership change.
 model SatellitesHear of SatellitesPart {
   nodes parents { OrderPort { order: 5 }, Parent { satellites: { 4: [1] } } }
   nodes satellites: 1
@@ -356,7 +362,7 @@ model SatellitesHear of SatellitesPart {
   expect holds, distinct 116_871
 }
 
-/// The same over two rings in a row, with two parents of which the second has quorum alone.
+/// A process on a parent multicasts during two membership changes in a row. Of the two parents, the second has quorum alone.
 model SatellitesHearTwice of SatellitesHear {
   nodes parents: 2 { OrderPort { order: 4, heavy: { 2 } }, Parent { satellites: { 3: [1] } } }
   nodes order { all: { 1, 2 } }
@@ -369,7 +375,7 @@ model SatellitesHearTwice of SatellitesHear {
   expect holds, distinct 2_334_815
 }
 
-/// One parent after the other is apart from the others: claims overtake each other.
+/// Two parents are partitioned off in turn, so a satellite may receive claims out of order.
 model SatellitesTwice of SatellitesPart {
   world {
     operator Speak at { 4 } <= 0
@@ -379,7 +385,8 @@ model SatellitesTwice of SatellitesPart {
   expect holds, distinct 412_143
 }
 
-/// All parents restart, and know nothing: what a satellite says again is not delivered again, and it is heard from then on.
+/// All parents restart and lose their state. A message that a satellite resends is not delivered twice, and its later messages are
+/// delivered.
 model SatellitesRestart of SatelliteRules {
   nodes parents: 1 { OrderPort { order: 4, quorum: 1, rejoins: true }, Parent { satellites: { 2: [], 3: [] } } }
   nodes order { all: { 1 } }
@@ -399,7 +406,7 @@ model SatellitesRestart of SatelliteRules {
   expect holds, distinct 6_799
 }
 
-/// A broken connection keeps a saying from its sender, but not from the other satellite; then all parents restart.
+/// A satellite's message is delivered to the other satellite, but a broken connection keeps it from its sender. Then all parents restart.
 model SatellitesRetold of SatellitesRestart {
   world {
     cuts <= 1
@@ -412,7 +419,7 @@ model SatellitesRetold of SatellitesRestart {
   expect holds, distinct 75_867
 }
 
-/// All of it together, for walks.
+/// Combines crashes, restarts, broken connections and partitions, for random walks.
 model SatellitesStorm of SatelliteRules {
   world {
     crashes <= 2

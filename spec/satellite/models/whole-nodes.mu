@@ -1,4 +1,5 @@
-/// What recorded runs of parents and satellites are judged by: whole nodes, too many states to explore.
+/// The model against which recorded runs of parents and satellites are checked. It has the complete stacks, and too many states to
+/// explore.
 
 use satellite/stacks: CorosyncParent, CorosyncSatellite
 use satellite/messages: Whose

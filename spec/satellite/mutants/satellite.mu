@@ -1,4 +1,4 @@
-/// Faults of satellites and their parents.
+/// Mutants of `Satellite`, `Parent` and `RemoteNodes`. Each comment describes the injected bug.
 
 use satellite/satellite: Satellite
 use satellite/parent: Parent
@@ -11,48 +11,48 @@ use satellite/models/fleet: SatellitesMoved, SatellitesDrained, SatellitesGroupe
   SatellitesReloads, SatellitesRelisted
 use satellite/models/rings: SatellitesAmnesia, SatellitesRecur, SatellitesRivals, SatellitesAmnesiaCut, SatellitesLapse
 
-/// A claim that was overtaken has the satellite all the same.
+/// A satellite accepts a claim with an outdated epoch.
 mutant TakesOldClaims of Satellite on SatellitesTwice {
   change `earlier(reached, theirs)` to `true`
   caught by later
 }
 
-/// What was sent is taken for said.
+/// A satellite does not retain a message until it is delivered back.
 mutant ForgetsWhatItSent of Satellite on Satellites32 {
-  change `owed := append(owed, saying)` to ``
+  change `owed := append(owed, numbered)` to ``
   caught by kept
 }
 
-/// What a satellite has said already is not carried over to the next ring.
+/// The number of a satellite's last delivered message is not carried over to the next ring.
 mutant ForgetsWhatWasTold of Parent on Satellites32 {
   change `k with { whose: kept(s, k.whose),` to `k with { told: 0, whose: kept(s, k.whose),`
   caught by whole
 }
 
-/// The last news that a satellite had are handed to it again.
+/// The replay repeats the last event that the satellite has received.
 mutant RepeatsTheLast of Parent on Satellites32 {
-  change `drop(news, had)` to `drop(news, had - 1)`
+  change `drop(news, received)` to `drop(news, received - 1)`
   caught by onwards
 }
 
 /// A parent claims and keeps satellites without quorum.
 mutant NeedsNoQuorum of Parent on SatellitesPart {
-  change `forall _, stance in reports: stance.quorate` to `true`
+  change `forall _, summary in reports: summary.quorate` to `true`
   caught by quorate
 }
 
-/// A parent has a satellite as soon as it asks for it, and not where all hear of the claim.
+/// A parent opens a session when it sends its claim, instead of when the claim is delivered.
 mutant ClaimsAtOnce of Parent on SatellitesTwice {
-  change `emit Tell(word: Claim(batch))` to `
+  change `emit Tell(Claim(batch))` to `
     for s in batch {
       sessions[s] := Session(bond: here(), life: 0, last: None, debt: None)
       send Hello(bond: here()) to s
     }
-    emit Tell(word: Claim(batch))`
+    emit Tell(Claim(batch))`
   caught by claimed
 }
 
-/// Nobody is told that something is missing.
+/// A satellite that has missed events is not notified of the gap.
 mutant HidesGaps of Parent on SatellitesForget {
   change `snapshot(satellite, last is Some(_))` to `snapshot(satellite, false)`
   caught by unbroken
@@ -64,43 +64,43 @@ mutant QuorateAlone of Satellite on SatellitesPart {
   caught by isolated
 }
 
-/// A satellite that is adopted again on the same ring waits for a roster that never comes.
+/// A satellite that is adopted again on the same ring waits for a snapshot that never comes.
 mutant QuorumOnlyByRoster of Satellite on SatellitesCut {
   change `if parent == None and theirs.ring == latest { forward(true) }` to ``
   caught by regains
 }
 
-/// A claim alone makes a satellite quorate, with whatever ring it knew.
+/// A claim alone makes a satellite quorate, even if it does not know the parent's ring.
 mutant QuorumByClaim of Satellite on SatellitesReboot {
   change `parent == None and theirs.ring == latest` to `parent == None`
   caught by ofQuorateRing
 }
 
-/// Parents that have restarted wait for a first saying that came back long ago.
+/// Restarted parents wait for a satellite's first message, which was delivered long ago.
 mutant CountsFromOne of Parent on SatellitesRestart {
-  change `if anew or doubt then back else prior.told` to `if anew then 0 else prior.told`
+  change `if restarted or aheadOfTable then acknowledged else prior.told` to `if restarted then 0 else prior.told`
   caught by heard
 }
 
-/// What restarted parents tell again is delivered again.
+/// A satellite delivers the duplicates that restarted parents forward.
 mutant DeliversAgain of Satellite on SatellitesRetold {
-  change `when not isRepeated(get(heard, from), stamp, payload) else "it was delivered before a gap"` to ``
+  change `when not isRepeated(get(heard, from), messageId, payload) else "the message was delivered before a gap"` to ``
   caught by once
 }
 
-/// A saying is told before the parents know in which life it was said.
+/// A parent multicasts a satellite's message before it knows the satellite's incarnation.
 mutant TellsBeforeWelcome of Parent on SatellitesRestart {
   change `session.life > 0` to `true`
   caught by once
 }
 
-/// Each parent takes a claim for its own.
+/// Each parent records itself as the sender of every claim.
 mutant ClaimIsOurs of Parent on SatellitesCut {
   change `known[satellite].whose := Claimed(parent: from,` to `known[satellite].whose := Claimed(parent: self,`
   caught by agreed
 }
 
-/// A parent goes on serving a satellite that has moved.
+/// A parent continues to serve a satellite that has moved.
 mutant ServesTheMoved of Parent on SatellitesDrained {
   change `close(satellite) parting := parting + { satellite }` to `parting := parting + { satellite }`
   caught by serves
@@ -124,7 +124,7 @@ mutant ClaimsAMember of Parent on SatellitesAdmitted {
   caught by disjoint
 }
 
-/// Claims do not wait for earlier ones.
+/// A parent ignores the limit on claims in progress.
 mutant ClaimsAll of Parent on SatellitesAdmitted {
   change `config.window - size(pending)` to `size(queue)`
   caught by bounded
@@ -132,7 +132,7 @@ mutant ClaimsAll of Parent on SatellitesAdmitted {
 
 /// A satellite leaves its groups whenever it changes its parent.
 mutant LeavesOnFailover of Parent on SatellitesGrouped {
-  change `if anew or doubt or prior.gone {` to `if true {`
+  change `if restarted or aheadOfTable or prior.gone {` to `if true {`
   caught by stays
 }
 
@@ -148,31 +148,31 @@ mutant Overfills of Parent on SatellitesFull {
   caught by withinCapacity
 }
 
-/// Anybody can release a satellite.
+/// A satellite accepts `Release` from a peer that is not its parent.
 mutant ObeysStrangers of Satellite on SatellitesStrange {
   change `Release from peer in Bound { when parent == Some(peer)` to `Release from peer in Bound { when true`
   caught by unmoved
 }
 
-/// A satellite stops before the ring has heard of it.
+/// A satellite stops before the ring has been informed of its shutdown.
 mutant LeavesUnheard of Satellite on SatellitesLeave {
   change `arm farewell` to `emit ParentLeft`
   caught by known
 }
 
-/// Nobody adopts the satellites of a dead parent.
+/// No parent adopts the satellites of a crashed parent.
 mutant AdoptsNobody of Parent on SatellitesAdopted {
   change `if k.tried == {} { place(s) } else { retryLater() }` to `if k.life == 0 { place(s) }`
   caught by adopted
 }
 
-/// Places are counted from the installation of a ring, although its members deliver different messages at first.
+/// Sequence numbers are counted from the installation of a ring, although its members deliver different messages at first.
 mutant CountsStragglers of Parent on SatellitesMerged {
   change `if index < 0 { index := 0 }` to `if index < 0 { index := index - unsynchronised }`
   caught by agreed
 }
 
-/// A delivery to only some members is counted after they have agreed on places.
+/// A message that only some members deliver is counted after the state exchange.
 mutant CountsLateStragglers of Parent on SatellitesStraggle {
   change `straggling and index >= 0` to `false`
   caught by agreed
@@ -184,43 +184,43 @@ mutant WaitsForRingIds of Satellite on SatellitesAmnesia {
   caught by welcome
 }
 
-/// A ring whose id recurs takes a satellite back in the order.
+/// A satellite's sequence number goes backwards when a ring id recurs.
 mutant GoesBackWithTheRing of Satellite on SatellitesRecur {
   change `if earlier(bond, last ?? bond) then last ?? bond else bond` to `bond`
   caught by onwards
 }
 
-/// A satellite whose bond does not name the ring waits for a roster that never comes.
+/// A satellite whose epoch includes a ring offset waits for a snapshot that never comes.
 mutant LeadsWithoutRoster of Parent on SatellitesAmnesiaCut {
   change `if lead > 0 { snapshot(satellite, false) }` to ``
   caught by adopted
 }
 
-/// A parent is not told that its rival has taken a satellite, and holds it for good.
+/// A parent is not notified that a rival has claimed its satellite, and holds the satellite for ever.
 mutant LeavesParentUntold of Satellite on SatellitesRivals {
   change `if other != None { send Taken(bond: bond) to other ?? peer }` to ``
   caught by adopted
 }
 
-/// A parent that was away shows its groups a satellite that has never left.
+/// A parent that rejoins has missed messages of a satellite, but its groups do not see the satellite leave.
 mutant ReturnsWithoutGap of Parent on SatellitesReturn {
   change `if theirs.told > ours.told or theirs.born != ours.born { show(s, {}) }` to ``
   caught by noHiddenGap
 }
 
-/// A reload is lost if it undoes one of which the ring has not heard yet.
+/// A reload is lost if it undoes an earlier one whose announcement has not been delivered yet.
 mutant ReloadOvertaken of Parent on SatellitesReloads {
-  change `when satellites != {} else "our word still holds"` to `when false`
+  change `when satellites != {} else "the announcement is still valid"` to `when false`
   caught by comes
 }
 
-/// A satellite that is taken from the list stays.
+/// A satellite that a reload removes stays in the table.
 mutant NeverUnlists of Parent on SatellitesReloads {
-  change `if unlisted != {} { emit Tell(word: Unlists(unlisted)) }` to ``
+  change `if unlisted != {} { emit Tell(Unlists(unlisted)) }` to ``
   caught by goes
 }
 
-/// What a satellite said before it was taken from the list is delivered again when it is back.
+/// A message that a satellite sent before its removal is delivered again when the satellite is added back.
 mutant ForgetsTheUnlisted of Parent on SatellitesRelisted {
   change `known := known - { satellite }` to `
     known := known - { satellite }
@@ -230,7 +230,7 @@ mutant ForgetsTheUnlisted of Parent on SatellitesRelisted {
 
 /// A satellite joins its groups again whenever it changes its parent.
 mutant JoinsAgain of Parent on SatellitesGrouped {
-  change `if anew or doubt or prior.gone { dismiss(satellite)` to `if true {`
+  change `if restarted or aheadOfTable or prior.gone { dismiss(satellite)` to `if true {`
   caught by joinsOnce
 }
 
@@ -240,13 +240,13 @@ mutant LeavesAgain of Parent on SatellitesReturn {
   caught by leavesOnce
 }
 
-/// An agent is called on a satellite before every member has stored that it is back.
+/// An agent is called on a satellite before every member has stored that the satellite has returned.
 mutant BackUnnoted of RemoteNodes on RemoteNoted {
   change `silent := peers` to `silent := {}`
   caught by storedByAll
 }
 
-/// What was said on a ring without quorum is missing at the satellites of a parent that was not there, and nobody says so.
+/// Satellites miss a message that was delivered on a ring without quorum, and their parent, which was not on that ring, reports no gap.
 mutant HidesLapse of Parent on SatellitesLapse {
   change `lapsed := Some(here())` to ``
   caught by unbroken

@@ -1,8 +1,8 @@
-/// The main stories of satellites.
+/// Scenarios for the failover of satellites from one parent to another.
 
 use satellite/models/satellite: Satellites32, SatellitesPart
 
-scenario "a parent dies, another adopts its satellites, and what was said meanwhile is heard" on Satellites32 {
+scenario "a parent dies, another adopts its satellites, and no message is lost" on Satellites32 {
   settle for 1s
   expect 4.parent == Some(1) and 5.parent == Some(2)
   crash 1
@@ -15,7 +15,7 @@ scenario "a parent dies, another adopts its satellites, and what was said meanwh
   expect Beyond.heard[4] == Beyond.heard[5] and size(Beyond.heard[4]) == 2 and 4.owed == []
 }
 
-scenario "without quorum a parent lets go" on SatellitesPart {
+scenario "a parent without quorum releases its satellites" on SatellitesPart {
   settle for 1s
   run Part(alone: 1) at 6
   settle for 1s
