@@ -1,4 +1,4 @@
-/// What may happen to a cluster at rest, and what that does to it before it reacts.
+/// The faults and repairs that may occur in a quiescent cluster, and their effects on its state before it reacts.
 
 use cluster/outcomes: Ending, Job, ended, forgiven, ownOf, runs, sorted, untouched
 use cluster/peers: absent, down, present
@@ -16,7 +16,8 @@ type Event =
   | NodeLost(host: int)
   | Standby(host: int)
   | Maintenance(host: int)
-  // a monitor fails once; or as often as the threshold allows; or once, and then each start, or the stop
+  // A monitor fails: once (`Fails`), until the migration-threshold is reached (`KeepsFailing`), or once with every later start
+  // (`CannotStart`) or stop (`CannotStop`) failing too.
   | Fails(name: text, host: int)
   | KeepsFailing(name: text, host: int, times: int)
   | CannotStart(name: text, host: int)
@@ -24,7 +25,7 @@ type Event =
   | QuorumLost
   | TicketLost(ticket: text)
   | DeviceSilent(device: text)
-  // the ends of faults, which are none themselves
+  // The remaining events are repairs, which do not count as faults.
   | NodeBack(host: int)
   | StandbyOver(host: int)
   | MaintenanceOver(host: int)
@@ -32,27 +33,27 @@ type Event =
   | TicketBack(ticket: text)
   | FailuresExpire
 
-/// What does not change. `attributes` are the transient ones that agents set on each node once it is up.
+/// The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
 type Site = { fencer: Fencer, attributes: list<list<Block>> }
 
-/// Of these nodes, resources and fence devices.
-fn faultsAt(at: Situation, survey: Survey, hosts: set<int>, names: set<text>, devices: set<text>): list<Event> {
-  let up = members(at.cib)
+/// The faults that can occur in this state, limited to the given nodes, resources and fence devices.
+fn faultsAt(cluster: Situation, survey: Survey, hosts: set<int>, names: set<text>, devices: set<text>): list<Event> {
+  let up = members(cluster.cib)
   let losable = survey.available + up - (if size(up) > 1 then {} else up)
   var all: list<Event> = [NodeLost(host: h) for h in hosts & losable]
   all := all + [Standby(host: h) for h in hosts & survey.available]
   for name, service in survey.services & names {
     for h in service.hosts & hosts {
-      if monitorOf(at, name, h) != None { all := all + failuresOf(name, h, service) }
+      if monitorOf(cluster, name, h) != None { all := all + failuresOf(name, h, service) }
     }
   }
   all := all + [Maintenance(host: h) for h in hosts & survey.available]
-  all := all + [TicketLost(ticket: t) for t in ticketsOf(at.cib) & keys(at.cib.tickets)]
-  all := all + [DeviceSilent(device: d) for d in devices - at.silent]
-  return if at.cib.quorate and size(up) > 1 then append(all, QuorumLost) else all
+  all := all + [TicketLost(ticket: t) for t in ticketsOf(cluster.cib) & keys(cluster.cib.tickets)]
+  all := all + [DeviceSilent(device: d) for d in devices - cluster.silent]
+  return if cluster.cib.quorate and size(up) > 1 then append(all, QuorumLost) else all
 }
 
-/// Devices, connections and what ends with its container always stop.
+/// The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
 fn failuresOf(name: text, h: int, service: Service): list<Event> {
   let threshold = service.threshold
   var all: list<Event> = [Fails(name: name, host: h)]
@@ -61,12 +62,13 @@ fn failuresOf(name: text, h: int, service: Service): list<Event> {
   return if service.auxiliary or service.contained then all else append(all, CannotStop(name: name, host: h))
 }
 
-fn repairsAt(at: Situation, survey: Survey): list<Event> {
-  var all: list<Event> = [NodeBack(host: h) for h in at.away]
-  all := all + [StandbyOver(host: h) for h in at.standby] + [MaintenanceOver(host: h) for h in at.maintenance]
-  all := all + [TicketBack(ticket: t) for t in at.revoked]
-  if at.outvoted { all := append(all, QuorumBack) }
-  return if expiring(at, survey) == {} then all else append(all, FailuresExpire)
+/// The repairs that can occur in this state.
+fn repairsAt(cluster: Situation, survey: Survey): list<Event> {
+  var all: list<Event> = [NodeBack(host: h) for h in cluster.away]
+  all := all + [StandbyOver(host: h) for h in cluster.standby] + [MaintenanceOver(host: h) for h in cluster.maintenance]
+  all := all + [TicketBack(ticket: t) for t in cluster.revoked]
+  if cluster.outvoted { all := append(all, QuorumBack) }
+  return if expiring(cluster, survey) == {} then all else append(all, FailuresExpire)
 }
 
 fn isRepair(event: Event): bool =
@@ -77,76 +79,72 @@ fn isRepair(event: Event): bool =
     or event == QuorumBack
     or event == FailuresExpire
 
-fn befallen(at: Situation, survey: Survey, site: Site, event: Event): Situation = match event {
-  NodeLost(h) => if h in onRing(at.cib) then parted(at, members(at.cib) - { h }) else disconnected(at, survey, h)
-  NodeBack(h) => returned(at, site, h)
-  Standby(h) => marked(at with { standby: at.standby + { h } }, h, "standby", true)
-  StandbyOver(h) => marked(at with { standby: at.standby - { h } }, h, "standby", false)
-  Maintenance(h) => marked(at with { maintenance: at.maintenance + { h } }, h, "maintenance", true)
-  MaintenanceOver(h) => marked(at with { maintenance: at.maintenance - { h } }, h, "maintenance", false)
-  Fails(name, h) => crashed(at, name, h)
-  KeepsFailing(name, h, times) => knowing(at, h, withCount(ownAt(crashed(at, name, h), h), name, times))
-  CannotStart(name, h) => crashed(broken(at, name, { h }, "start"), name, h)
-  CannotStop(name, h) => crashed(broken(at, name, { h }, "stop"), name, h)
-  FailuresExpire => cleaned(at, expiring(at, survey))
-  QuorumLost => recounted(at with { outvoted: true })
-  QuorumBack => recounted(at with { outvoted: false })
-  TicketLost(t) => at with { revoked: at.revoked + { t }, cib: at.cib with { tickets: at.cib.tickets - { t } } }
-  TicketBack(t) => at with { revoked: at.revoked - { t }, cib: at.cib with { tickets: at.cib.tickets + { t: false } } }
-  DeviceSilent(d) => at with { silent: at.silent + { d } }
+/// The state directly after an event, before the cluster reacts.
+fn befallen(cluster: Situation, survey: Survey, setup: Site, event: Event): Situation = match event {
+  NodeLost(h) => if h in onRing(cluster.cib) then parted(cluster, members(cluster.cib) - { h }) else disconnected(cluster, survey, h)
+  NodeBack(h) => returned(cluster, setup, h)
+  Standby(h) => marked(cluster with { standby: cluster.standby + { h } }, h, "standby", true)
+  StandbyOver(h) => marked(cluster with { standby: cluster.standby - { h } }, h, "standby", false)
+  Maintenance(h) => marked(cluster with { maintenance: cluster.maintenance + { h } }, h, "maintenance", true)
+  MaintenanceOver(h) => marked(cluster with { maintenance: cluster.maintenance - { h } }, h, "maintenance", false)
+  Fails(name, h) => crashed(cluster, name, h)
+  KeepsFailing(name, h, times) => knowing(cluster, h, withCount(ownAt(crashed(cluster, name, h), h), name, times))
+  CannotStart(name, h) => crashed(broken(cluster, name, { h }, "start"), name, h)
+  CannotStop(name, h) => crashed(broken(cluster, name, { h }, "stop"), name, h)
+  FailuresExpire => cleaned(cluster, expiring(cluster, survey))
+  QuorumLost => recounted(cluster with { outvoted: true })
+  QuorumBack => recounted(cluster with { outvoted: false })
+  TicketLost(t) => cluster with { revoked: cluster.revoked + { t }, cib: cluster.cib with { tickets: cluster.cib.tickets - { t } } }
+  TicketBack(t) => cluster with { revoked: cluster.revoked - { t }, cib: cluster.cib with { tickets: cluster.cib.tickets + { t: false } } }
+  DeviceSilent(d) => cluster with { silent: cluster.silent + { d } }
 }
 
-// ------------------------------------------------------------------ where a search begins
+// ------------------------------------------------------------------ initial states of the search
 
-/// The cluster as its CIB records it, once what was under way is over.
+/// The cluster as its CIB records it, with all pending operations completed.
 fn asRecorded(cib: Cib): Situation =
   situationOf(
     cib with { nodes: [rested(n) for n in cib.nodes] }
   ) with { silent: { r.name for r in cib.resources where r.class == "stonith" and failedEverywhere(cib, r.name) } }
 
-/// A device that no node could start will not answer either.
+/// Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
 fn failedEverywhere(cib: Cib, name: text): bool =
   members(cib) != {}
     and forall h in members(cib): exists f in cib.nodes[h].failures: f.name == name and f.count >= infinity
 
-/// With all nodes up and all tickets granted. Failures, standby and maintenance stay.
-fn gathered(inout at: Situation, site: Site) {
-  let satellites = { h for h in indices(at.cib.nodes) where isSatellite(at.cib.nodes[h]) }
-  for h in onRing(at.cib) + satellites {
-    if not isUp(at.cib.nodes[h]) { at := returned(at, site, h) }
+/// Brings all nodes up and grants all tickets. Failures, standby and maintenance remain.
+fn gathered(inout cluster: Situation, setup: Site) {
+  let satellites = { h for h in indices(cluster.cib.nodes) where isSatellite(cluster.cib.nodes[h]) }
+  for h in onRing(cluster.cib) + satellites {
+    if not isUp(cluster.cib.nodes[h]) { returned(cluster, setup, h) }
   }
-  for h in onRing(at.cib)
-    + satellites {
-    at.cib.nodes[h] := present(
-      at.cib.nodes[h],
-      ownAt(
-        at,
-        h
-      ) with { transient: lacking(at.cib.nodes[h].transient + site.attributes[h], { "shutdown", "terminate" }) }
-    )
+  for h in onRing(cluster.cib) + satellites {
+    let transient = lacking(cluster.cib.nodes[h].transient + setup.attributes[h], { "shutdown", "terminate" })
+    cluster.cib.nodes[h] := present(cluster.cib.nodes[h], ownAt(cluster, h) with { transient: transient })
   }
-  at.cib.tickets := { t: false for t in ticketsOf(at.cib) }
-  at.cib.panics := true
-  recounted(at)
+  cluster.cib.tickets := { t: false for t in ticketsOf(cluster.cib) }
+  cluster.cib.panics := true
+  recounted(cluster)
 }
 
-/// The same state under another configuration, which may have fewer resources. If it has lost its fence devices, the engine is told
-/// of a watchdog instead: whether a fencing succeeds is the fencer's to say.
-fn confined(at: Situation, other: Cib): Situation {
-  let gone = { r.name for r in at.cib.resources } - { r.name for r in other.resources }
-  let armed = optionsOf(at.cib).devices and not optionsOf(other).devices
+/// The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
+/// `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
+fn confined(cluster: Situation, other: Cib): Situation {
+  let removed = { r.name for r in cluster.cib.resources } - { r.name for r in other.resources }
+  let lostDevices = optionsOf(cluster.cib).devices and not optionsOf(other).devices
   let watchdog = Block(rule: Known(holds: true), values: { "have-watchdog": yes })
-  return at with {
-    cib: at.cib with {
-      settings: if armed then [watchdog] + other.settings else other.settings,
+  return cluster with {
+    cib: cluster.cib with {
+      settings: if lostDevices then [watchdog] + other.settings else other.settings,
       resourceDefaults: other.resourceDefaults,
       resources: other.resources,
       constraints: other.constraints,
-      nodes: [unaware(n, gone) for n in at.cib.nodes]
+      nodes: [unaware(n, removed) for n in cluster.cib.nodes]
     }
   }
 }
 
+/// Removes the failures, promotion scores and history of these resources from a node.
 fn unaware(node: NodeEntry, names: set<text>): NodeEntry =
   node with {
     failures: [f for f in node.failures where f.name not in names],
@@ -163,13 +161,14 @@ fn ticketsOf(cib: Cib): set<text> {
     match c {
       Unowned(t) => all := all + { t.ticket }
       Needs(t) => all := all + { t.ticket }
-      _ => ignore "it names none"
+      _ => ignore "the constraint names no ticket"
     }
   }
   return all
 }
 
-/// The numbers of past calls mean nothing beside what comes now; the order says enough.
+/// Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
+/// operations that the search adds, and the order of the history is sufficient.
 fn rested(node: NodeEntry): NodeEntry = match node.peer {
   Some(p) =>
     node with {
@@ -182,61 +181,60 @@ fn over(o: Outcome): Outcome =
 
 // ------------------------------------------------------------------ nodes
 
-/// The part of a cluster that has these nodes, once it hears none of the others.
+/// The cluster as the partition `side` sees it, once it has lost all other members.
 fn parted(given: Situation, side: set<int>): Situation {
   let others = members(given.cib) - side
-  var at = given with { away: given.away + others }
-  for h in others { at.cib.nodes[h] := absent(at.cib.nodes[h]) }
-  return recounted(at)
+  var cluster = given with { away: given.away + others }
+  for h in others { cluster.cib.nodes[h] := absent(cluster.cib.nodes[h]) }
+  return recounted(cluster)
 }
 
-/// The connection to a node beyond the ring fails. A guest comes back with its container; a remote node stays away.
-fn disconnected(inout at: Situation, survey: Survey, h: int) {
-  let node = at.cib.nodes[h]
-  // No resource connects it: it is lost as a member is.
+/// Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
+fn disconnected(inout cluster: Situation, survey: Survey, h: int) {
+  let node = cluster.cib.nodes[h]
+  // A satellite has no connection resource, so it is lost in the same way as a member.
   if isSatellite(node) {
-    at.cib.nodes[h] := absent(node)
-    at := at with { away: at.away + { h } }
+    cluster.cib.nodes[h] := absent(node)
+    cluster := cluster with { away: cluster.away + { h } }
     return
   }
   for name, service in survey.services & { node.name } {
-    for n in service.hosts { at := crashed(at, name, n) }
+    for n in service.hosts { cluster := crashed(cluster, name, n) }
   }
-  if not optionsOf(at.cib).fencing { at.cib.nodes[h] := down(node) }
-  at :=
-    if kindOf(node) == "remote" then broken(at with { away: at.away + { h } }, node.name, onRing(at.cib), "start")
-    else at
+  if not optionsOf(cluster.cib).fencing { cluster.cib.nodes[h] := down(node) }
+  cluster :=
+    if kindOf(node) == "remote" then broken(cluster with { away: cluster.away + { h } }, node.name, onRing(cluster.cib), "start")
+    else cluster
 }
 
-/// It remembers nothing. Whoever brings a remote node back cleans up its connection.
-fn returned(given: Situation, site: Site, h: int): Situation {
-  let node = given.cib.nodes[h]
-  var at = given with {
-    away: given.away - { h },
-    defects: { d for d in given.defects where d.host != h and d.name != node.name }
-  }
-  at.cib.nodes[h] := present(
+/// Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
+fn returned(inout cluster: Situation, setup: Site, h: int) {
+  let node = cluster.cib.nodes[h]
+  cluster.away := cluster.away - { h }
+  cluster.defects := { d for d in cluster.defects where d.host != h and d.name != node.name }
+  cluster.cib.nodes[h] := present(
     node with { promotions: [] },
-    untouched with { transient: lacking(site.attributes[h], { "shutdown", "terminate", "standby", "#node-unfenced" }) }
+    untouched with { transient: lacking(setup.attributes[h], { "shutdown", "terminate", "standby", "#node-unfenced" }) }
   )
-  return if kindOf(node) == "cluster" then recounted(at) else cleaned(at, { node.name })
+  if kindOf(node) == "cluster" { recounted(cluster) } else { cleaned(cluster, { node.name }) }
 }
 
-fn marked(inout at: Situation, h: int, name: text, raised: bool) {
-  at.cib.nodes[h] := flagged(at.cib.nodes[h], name, raised)
+fn marked(inout cluster: Situation, h: int, name: text, isSet: bool) {
+  cluster.cib.nodes[h] := flagged(cluster.cib.nodes[h], name, isSet)
 }
 
 // ------------------------------------------------------------------ resources
 
-fn broken(at: Situation, name: text, hosts: set<int>, task: text): Situation =
-  at with { defects: at.defects + { Defect(name: name, host: h, task: task) for h in hosts } }
+/// Makes an operation of a resource fail on these nodes from now on.
+fn broken(cluster: Situation, name: text, hosts: set<int>, task: text): Situation =
+  cluster with { defects: cluster.defects + { Defect(name: name, host: h, task: task) for h in hosts } }
 
-/// The monitor that would notice a failure. A connection that breaks is noticed without one.
+/// The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
 fn monitorOf(
-  at: Situation,
+  cluster: Situation,
   name: text,
   h: int
-): Job? = match first([one for one in ownAt(at, h).histories where one.name == name and runs(one.outcomes)]) {
+): Job? = match first([one for one in ownAt(cluster, h).histories where one.name == name and runs(one.outcomes)]) {
   Some(history) => match last([o for o in history.outcomes where o.interval > 0 and not o.latest and o.expected != 7]) {
     Some(o) => Some(monitoring(history, o.interval, max(0, o.expected)))
     None => if history.type == "remote" then Some(monitoring(history, 30_000, 0)) else None
@@ -258,38 +256,38 @@ fn monitoring(of: History, interval: int, expected: int): Job =
     expected: expected
   )
 
-/// With the exit code for a generic error, or for that of a promoted instance.
-fn crashed(at: Situation, name: text, h: int): Situation = match monitorOf(at, name, h) {
+/// Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
+fn crashed(cluster: Situation, name: text, h: int): Situation = match monitorOf(cluster, name, h) {
   Some(job) =>
     knowing(
-      at,
+      cluster,
       h,
       ended(
-        sorted(ownAt(at, h)),
+        sorted(ownAt(cluster, h)),
         job,
-        Ending(status: 0, code: if job.expected == 8 then 9 else 1, at: at.cib.now),
+        Ending(status: 0, code: if job.expected == 8 then 9 else 1, at: cluster.cib.now),
         false
       )
     )
-  None => at
+  None => cluster
 }
 
-/// A failed stop does not expire.
-fn expiring(at: Situation, survey: Survey): set<text> =
+/// The resources that have failures and a failure-timeout. A failed stop does not expire.
+fn expiring(cluster: Situation, survey: Survey): set<text> =
   {
     name
     for name, s in survey.services
     where s.expires
-      and (no d in at.defects: d.name == name and d.task == "stop")
-      and exists n in at.cib.nodes: isUp(n) and exists f in n.failures: f.name == name
+      and (no d in cluster.defects: d.name == name and d.task == "stop")
+      and exists n in cluster.cib.nodes: isUp(n) and exists f in n.failures: f.name == name
   }
 
-/// As after `crm_resource --cleanup`.
-fn cleaned(inout at: Situation, names: set<text>) {
-  for h in indices(at.cib.nodes) {
+/// Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
+fn cleaned(inout cluster: Situation, names: set<text>) {
+  for h in indices(cluster.cib.nodes) {
     for name in names
-      & { f.name for f in ownOf(at.cib.nodes[h]).failures } {
-      knowing(at, h, forgiven(ownAt(at, h), name))
+      & { f.name for f in ownOf(cluster.cib.nodes[h]).failures } {
+      knowing(cluster, h, forgiven(ownAt(cluster, h), name))
     }
   }
 }

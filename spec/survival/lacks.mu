@@ -1,4 +1,4 @@
-/// What does not run, or is not promoted, in a cluster that has come to rest, and why.
+/// Finds the resources that are not running, or not promoted, in a quiescent cluster, and explains why.
 
 use policy/cib: Cib, Order
 use policy/unpack/failures: isTired, recorded, remedyOf
@@ -8,28 +8,31 @@ use policy/scores: infinity
 use policy/state: Reason, Work, available, promoted, stopped, topOf, unpromoted
 use policy/constraints/unowned: excludedIn, subjectsOf
 
-/// That a primitive runs somewhere; with `leads`, in the role Promoted.
+/// The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted.
 type Goal = { name: text, leads: bool }
 
+/// The reason why a resource cannot run, or be promoted, on one node.
 type Obstacle =
-  // it reached its migration-threshold there
+  // The resource has reached its migration-threshold on the node.
   | Threshold(name: text)
+  // A location constraint bans the resource from the node.
   | Banned(constraint: text)
-  // the cluster is not symmetric, and no location names the node
+  // The cluster is not symmetric, and no location constraint names the node.
   | Unlisted
-  // its agent gives no promotion score, or a negative one
+  // The resource's agent sets no promotion score, or a negative one.
   | Unwilling
   | Colocated(constraint: text)
-  // it has a place, and an order holds up its start
+  // The resource is assigned to a node, but an ordering constraint blocks its start.
   | Behind(constraint: text)
-  // an operation with on-fail=stop has failed
+  // An operation with on-fail=stop has failed.
   | GivenUp
-  // another reason of the policy engine
+  // The scheduler has given the node a negative score for another reason.
   | Scored(because: text)
   | Unexplained
 
 type Bar = { host: int, obstacle: Obstacle }
 
+/// The reason why a goal is not met.
 type Cause =
   | Disabled
   | Unmanaged
@@ -39,10 +42,10 @@ type Cause =
   | TicketOwned(ticket: text)
   | Barred(bars: list<Bar>)
 
-/// `followers` are missing only because `goal` is.
+/// A goal that is not met. The goals in `dependents` are unmet only because this one is.
 type Lack = { goal: Goal, cause: Cause, followers: list<Goal> }
 
-/// `missing` has an instance for each goal that is not met.
+/// Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
 fn lacksOf(work: Work, missing: map<Goal, int>): list<Lack> {
   let causes = { g: causeOf(work, g, r) for g, r in missing }
   let awaited = {
@@ -62,23 +65,23 @@ fn lacksOf(work: Work, missing: map<Goal, int>): list<Lack> {
   ]
 }
 
-/// Whether it would be missing even if all that it needs were there.
+/// Whether this cause would keep the goal unmet even if all its prerequisites were met.
 fn suffices(cause: Cause): bool = match cause {
-  Barred(bars) =>
-    forall b in bars:
+  Barred(obstacles) =>
+    forall b in obstacles:
       b.obstacle is Threshold(_) or b.obstacle is Banned(_) or b.obstacle == Unlisted or b.obstacle == Unwilling
   _ => true
 }
 
-/// The end of a chain of goals that wait for each other; of a cycle its least member.
+/// The end of a chain of goals that wait for each other. For a cycle, it is the least member.
 fn rootOf(awaited: map<Goal, list<Goal>>, goal: Goal): Goal {
   var path: list<Goal> = []
-  var at = goal
-  while awaited[at] != [] and at not in toSet(path) limit 100_000 {
-    path := append(path, at)
-    at := awaited[at][0]
+  var current = goal
+  while awaited[current] != [] and current not in toSet(path) limit 100_000 {
+    path := append(path, current)
+    current := awaited[current][0]
   }
-  return if awaited[at] == [] then at else first(toSet(path) - toSet(before(path, at))) ?? at
+  return if awaited[current] == [] then current else first(toSet(path) - toSet(before(path, current))) ?? current
 }
 
 fn causeOf(work: Work, goal: Goal, r: int): Cause {
@@ -87,16 +90,16 @@ fn causeOf(work: Work, goal: Goal, r: int): Cause {
 
   if resource.blocked and resource.active != [] and not goal.leads { return Blocked }
   if not work.options.quorate and work.options.policy != Ignore { return Inquorate }
-  let line = lineOf(work, r)
+  let ancestry = lineOf(work, r)
   let tickets = [
     t.ticket
     for t in work.tickets
-    where t.resource in line and get(work.cib.tickets, t.ticket) != Some(false)
+    where t.resource in ancestry and get(work.cib.tickets, t.ticket) != Some(false)
   ]
   if tickets != [] { return Ticketless(ticket: tickets[0]) }
-  let owned = [t.ticket for t in excludedIn(work.cib) where exists s in subjectsOf(work, t): s in line]
+  let owned = [t.ticket for t in excludedIn(work.cib) where exists s in subjectsOf(work, t): s in ancestry]
   if owned != [] { return TicketOwned(ticket: owned[0]) }
-  if exists i in line: not work.resources[i].managed { return Unmanaged }
+  if exists i in ancestry: not work.resources[i].managed { return Unmanaged }
   return Barred(bars: if goal.leads then barsToPromotion(work, r) else barsTo(work, r))
 }
 
@@ -109,22 +112,22 @@ fn isDisabled(work: Work, goal: Goal, r: int): bool {
       or work.resources[top].sort == Clone and instances(work, top) == 0
 }
 
-/// A resource and its parents.
+/// A resource and its ancestors, such as its group and its clone.
 fn lineOf(work: Work, r: int): set<int> = match work.resources[r].parent {
   Some(p) => { r } + lineOf(work, p)
   None => { r }
 }
 
-// ------------------------------------------------------------------ node by node
+// ------------------------------------------------------------------ obstacles on each node
 
-/// What keeps it from each node that is up and of the right kind.
+/// The obstacle to starting the resource on each available node of a suitable kind.
 fn barsTo(work: Work, r: int): list<Bar> {
   let resource = work.resources[r]
   let inside = resource.bundle != None and topOf(work, r) != r
-  let said = reasonsOf(work, r) + reasonsOf(work, topOf(work, r))
+  let reasons = reasonsOf(work, r) + reasonsOf(work, topOf(work, r))
   let ringOnly = resource.device or resource.connects != None
   return [
-    Bar(host: h, obstacle: obstacleOn(work, r, h, said))
+    Bar(host: h, obstacle: obstacleOn(work, r, h, reasons))
     for h in indices(work.hosts)
     where available(work.hosts[h])
       and (not ringOnly or work.hosts[h].reach == Member)
@@ -137,29 +140,29 @@ fn bundleOf(work: Work, h: int): int? = match work.hosts[h].connection {
   None => None
 }
 
-fn obstacleOn(work: Work, r: int, h: int, said: list<Reason>): Obstacle {
-  let line = lineOf(work, r)
-  let spots = [
+fn obstacleOn(work: Work, r: int, h: int, reasons: list<Reason>): Obstacle {
+  let ancestry = lineOf(work, r)
+  let locations = [
     l
     for l in work.locations
-    where l.resource in line and l.role != promoted and l.scores[h] != None
+    where l.resource in ancestry and l.role != promoted and l.scores[h] != None
     by l.scores[h] ?? 0
   ]
-  if spots != [] and (spots[0].scores[h] == Some(-infinity) or sum([l.scores[h] ?? 0 for l in spots]) < 0) {
-    return Banned(constraint: spots[0].name)
+  if locations != [] and (locations[0].scores[h] == Some(-infinity) or sum([l.scores[h] ?? 0 for l in locations]) < 0) {
+    return Banned(constraint: locations[0].name)
   }
   if isTired(work, r, h) { return Threshold(name: work.resources[r].name) }
-  if spots == [] and not work.options.symmetric and not work.hosts[h].closed and work.resources[r].container == None {
+  if locations == [] and not work.options.symmetric and not work.hosts[h].closed and work.resources[r].container == None {
     return Unlisted
   }
-  let against = [e.because for e in said where e.host == h and e.score < 0 and e.because != "target-role" by e.score]
+  let against = [e.because for e in reasons where e.host == h and e.score < 0 and e.because != "target-role" by e.score]
   let orders = ordersBefore(work, r)
   if against == [] and orders != [] and work.resources[r].place != None {
     return Behind(constraint: orders[0].name)
   }
   if against == [] and isGivenUp(work, r) { return GivenUp }
-  let pulls = [c.name for c in work.colocations where c.explicit and c.dependent in line and abs(c.score) >= infinity]
-  return match first(against + pulls) {
+  let colocations = [c.name for c in work.colocations where c.explicit and c.dependent in ancestry and abs(c.score) >= infinity]
+  return match first(against + colocations) {
     Some(because) =>
       if exists c in work.colocations: c.name == because then Colocated(constraint: because)
       else Scored(because: because)
@@ -171,6 +174,7 @@ fn isGivenUp(work: Work, r: int): bool =
   exists h in indices(work.hosts):
     exists o in recorded(work, r, h): o.latest and remedyOf(work, r, o.task, o.interval) == "stop"
 
+/// The obstacle to promotion on each available node that runs an instance.
 fn barsToPromotion(work: Work, r: int): list<Bar> {
   let all = [i for i in work.resources where i.entry == work.resources[r].entry and i.active != []]
   return [
@@ -181,30 +185,31 @@ fn barsToPromotion(work: Work, r: int): list<Bar> {
 }
 
 fn unpromotedOn(work: Work, r: int, h: int): Obstacle {
-  let line = lineOf(work, r)
+  let ancestry = lineOf(work, r)
   if no p in work.cib.nodes[h].promotions: p.name == work.resources[r].name and p.score >= 0 {
     return Unwilling
   }
-  let bans = [l.name for l in work.locations where l.resource in line and l.role == promoted and l.scores[h] ?? 0 < 0]
+  let bans = [l.name for l in work.locations where l.resource in ancestry and l.role == promoted and l.scores[h] ?? 0 < 0]
   if bans != [] { return Banned(constraint: bans[0]) }
-  let pulls = [
+  let colocations = [
     c.name
     for c in work.colocations
     where c.explicit
-      and (c.dependent in line and c.dependentRole == promoted or c.primary in line and c.primaryRole == promoted)
-    by if c.dependent in line then 0 else 1
+      and (c.dependent in ancestry and c.dependentRole == promoted or c.primary in ancestry and c.primaryRole == promoted)
+    by if c.dependent in ancestry then 0 else 1
   ]
-  return if pulls == [] then Unexplained else Colocated(constraint: pulls[0])
+  return if colocations == [] then Unexplained else Colocated(constraint: colocations[0])
 }
 
-// ------------------------------------------------------------------ what a resource cannot do without
+// ------------------------------------------------------------------ prerequisites of a resource
 
+/// The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
 fn needs(work: Work, goal: Goal, r: int): list<Goal> {
-  let line = { work.resources[i].entry for i in lineOf(work, r) }
+  let ancestry = { work.resources[i].entry for i in lineOf(work, r) }
   var all = [Goal(name: work.resources[i].name, leads: false) for i in beneath(work, r)]
   for c in work.cib.constraints {
     if c is Together(t)
-      and t.dependent.resource in line
+      and t.dependent.resource in ancestry
       and t.score >= infinity
       and (goal.leads or t.dependent.role != promoted) {
       all := all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
@@ -218,21 +223,21 @@ fn needs(work: Work, goal: Goal, r: int): list<Goal> {
   return [g for g in all where g != goal]
 }
 
-/// The mandatory orders that its start or promotion waits for.
+/// The mandatory ordering constraints for which the resource's start or promotion waits.
 fn ordersBefore(work: Work, r: int): list<Order> {
-  let line = { work.resources[i].entry for i in lineOf(work, r) }
+  let ancestry = { work.resources[i].entry for i in lineOf(work, r) }
   var all: list<Order> = []
   for c in work.cib.constraints {
     match c {
-      Ordered(o) where o.next in line => all := append(all, o)
-      OrderedAmong(a) where a.order.next in line => all := append(all, a.order)
-      _ => ignore "it is about something else"
+      Ordered(o) where o.next in ancestry => all := append(all, o)
+      OrderedAmong(a) where a.order.next in ancestry => all := append(all, a.order)
+      _ => ignore "the constraint does not order this resource"
     }
   }
   return [o for o in all where o.strength == Mandatory and { o.firstTask, o.nextTask } subset { "start", "promote" }]
 }
 
-/// The members before it in its group, and what it runs inside of.
+/// The members that precede the resource in its group, and the containers in which it runs.
 fn beneath(work: Work, r: int): list<int> {
   let resource = work.resources[r]
   let parent = work.resources[resource.parent ?? r]
@@ -242,9 +247,10 @@ fn beneath(work: Work, r: int): list<int> {
       + [resource.container ?? r]
 }
 
-fn goalsOf(cib: Cib, e: int, leads: bool): list<Goal> {
+/// The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion.
+fn goalsOf(cib: Cib, e: int, promote: bool): list<Goal> {
   let entry = cib.resources[e]
-  var all = [Goal(name: entry.name, leads: role) for role in { false, leads }]
-  for m in entry.members { all := all + goalsOf(cib, m, leads) }
+  var all = [Goal(name: entry.name, leads: role) for role in { false, promote }]
+  for m in entry.members { all := all + goalsOf(cib, m, promote) }
   return all
 }

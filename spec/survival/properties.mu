@@ -1,4 +1,4 @@
-/// What a cluster should keep to whatever happens: each way to break that is a violation.
+/// The properties that a cluster should satisfy under any fault. Each kind of `Violation` is one way to break them.
 
 use cluster/steps: Deed
 use policy/unpack/options: optionsOf, unarmed
@@ -9,43 +9,50 @@ use survival/reaction: Copy, Request, interrupted
 use survival/situation: Defect, Situation, members, onRing
 use survival/survey: Service, Survey
 
-/// How a reaction ends: at rest; waiting for nodes to be fenced; or never, with what is done, and fails, again and again.
+/// How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
+/// it repeats the actions `again`, and meets the defects `failed` each time.
 type Finish = Rests | Waits(unanswered: set<Request>) | Loops(again: list<Deed>, failed: set<Defect>)
 
-/// A cluster after it has reacted, and all that it did.
+/// A cluster after it has reacted to an event, with the actions that it executed.
 type Scene = { at: Situation, survey: Survey, finish: Finish, done: list<Deed> }
 
 type Violation =
+  // A resource is not running, or not promoted.
   | Stranded(lack: Lack)
+  // No device can fence the node, or with `on` unfence it. `silent` lists the unresponsive devices.
   | Unfenceable(host: int, on: bool, silent: set<text>)
-  // for ever: it is acted on; its start is tried; it goes back to where it cannot start
+  // These three never end. The resource is stopped or demoted in every round (`Restless`), a failing operation is retried (`Retried`), or
+  // the resource returns to a node on which it cannot start (`Flaps`).
   | Restless(name: text)
   | Retried(name: text)
   | Flaps(name: text)
-  // although it was healthy
+  // A healthy resource was moved, or was restarted.
   | Moved(name: text)
   | Restarted(name: text)
-  // within one partition; in two; in two until one of them has stopped it
+  // The resource is active more than once: within one partition (`Doubled`), in two partitions (`SplitBrain`), or in two until one of
+  // them has stopped it (`Overlaps`).
   | Doubled(name: text)
   | SplitBrain(name: text)
   | Overlaps(name: text)
+  // Two nodes may fence each other at the same time.
   | FenceRace
 
-/// Of a scene by itself. `start` is the survey before any fault, if there was one: what was missing then is not news.
-fn violationsIn(scene: Scene, start: Survey?): list<Violation> = match scene.finish {
-  Waits(unanswered) => [Unfenceable(host: r.host, on: r.on, silent: scene.at.silent) for r in unanswered]
+/// The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
+/// is not reported again.
+fn violationsIn(result: Scene, start: Survey?): list<Violation> = match result.finish {
+  Waits(unanswered) => [Unfenceable(host: r.host, on: r.on, silent: result.at.silent) for r in unanswered]
   Loops(again, failed) =>
     if failed != {}
-      then [Retried(name: d.name) for d in failed where no h in scene.at.away: scene.at.cib.nodes[h].name == d.name]
+      then [Retried(name: d.name) for d in failed where no h in result.at.away: result.at.cib.nodes[h].name == d.name]
     else [Restless(name: name) for name in { c.name for c in interrupted(again) }]
   Rests =>
-    doubled(scene.survey)
+    doubled(result.survey)
       + [
         Stranded(lack: l)
-        for l in scene.survey.lacks
+        for l in result.survey.lacks
         where match start {
           None => isUnmeant(l)
-          Some(s) => isMet(s, l.goal) and isAvoidable(scene, l)
+          Some(s) => isMet(s, l.goal) and isAvoidable(result, l)
         }
       ]
 }
@@ -53,41 +60,44 @@ fn violationsIn(scene: Scene, start: Survey?): list<Violation> = match scene.fin
 fn doubled(survey: Survey): list<Violation> =
   [Doubled(name: name) for name, s in survey.services where not s.cloned and size(s.hosts) > 1]
 
+/// Whether the primitive runs, or is promoted, as the goal requires.
 fn isMet(survey: Survey, goal: Goal): bool =
   (no l in survey.lacks: l.goal.name == goal.name and (goal.leads or not l.goal.leads))
     and (if goal.leads then survey.services[goal.name].leaders else survey.services[goal.name].hosts) != {}
 
-fn isUnmeant(lack: Lack): bool = lack.cause != Disabled or lack.followers != []
+/// Whether an outage is unintended: the resource is not disabled, or other resources are down because of it.
+fn isUnmeant(outage: Lack): bool = outage.cause != Disabled or outage.followers != []
 
-/// Whether a node could run it. To stop without quorum or ticket is right, and so is to leave alone what is in maintenance.
-fn isAvoidable(scene: Scene, lack: Lack): bool {
-  let service = scene.survey.services[lack.goal.name]
-  if service.auxiliary or not service.critical or scene.at.maintenance != {} { return false }
-  return match lack.cause {
-    Blocked => scene.at.revoked == {}
-    Barred(bars) => (exists b in bars: not isDefective(scene, b)) and no b in bars: passes(scene, b)
+/// Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
+/// alone during maintenance.
+fn isAvoidable(result: Scene, outage: Lack): bool {
+  let service = result.survey.services[outage.goal.name]
+  if service.auxiliary or not service.critical or result.at.maintenance != {} { return false }
+  return match outage.cause {
+    Blocked => result.at.revoked == {}
+    Barred(obstacles) => (exists b in obstacles: not isDefective(result, b)) and no b in obstacles: passes(result, b)
     _ => false
   }
 }
 
-/// The resource, or one that it has to be with, really cannot run there.
-fn isDefective(scene: Scene, bar: Bar): bool = match bar.obstacle {
-  Threshold(name) => exists d in scene.at.defects: d.host == bar.host and d.name == name
+/// Whether the resource, or one that it must be colocated with, really cannot run on the node.
+fn isDefective(result: Scene, blocked: Bar): bool = match blocked.obstacle {
+  Threshold(name) => exists d in result.at.defects: d.host == blocked.host and d.name == name
   Banned(_) => false
   Unlisted => false
-  _ => exists d in scene.at.defects: d.host == bar.host
+  _ => exists d in result.at.defects: d.host == blocked.host
 }
 
-/// It goes away by itself.
-fn passes(scene: Scene, bar: Bar): bool = match bar.obstacle {
-  Threshold(name) => scene.survey.services[name].expires and not isDefective(scene, bar)
+/// Whether the obstacle disappears when the failure-timeout expires.
+fn passes(result: Scene, blocked: Bar): bool = match blocked.obstacle {
+  Threshold(name) => result.survey.services[name].expires and not isDefective(result, blocked)
   _ => false
 }
 
-// ------------------------------------------------------------------ healthy resources
+// ------------------------------------------------------------------ disturbances of healthy resources
 
-/// Resources that an event did not strike, and that were interrupted all the same. Each is reported only if a small change of the
-/// CIB avoids it.
+/// The resources that were interrupted although the event did not affect them. The caller reports each only if a small change of the CIB
+/// avoids it.
 fn disturbances(was: Scene, event: Event, now: Scene): list<Violation> {
   if now.finish != Rests
     or not was.at.cib.quorate
@@ -116,6 +126,7 @@ fn disturbances(was: Scene, event: Event, now: Scene): list<Violation> {
 fn outages(survey: Survey): set<Goal> =
   { l.goal for l in survey.lacks where not survey.services[l.goal.name].auxiliary }
 
+/// Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role.
 fn isBystander(survey: Survey, event: Event, c: Copy, stays: bool): bool = match event {
   NodeLost(h) => c.host != h
   Standby(h) => c.host != h
@@ -123,44 +134,46 @@ fn isBystander(survey: Survey, event: Event, c: Copy, stays: bool): bool = match
   _ => isRepair(event)
 }
 
-// ------------------------------------------------------------------ a node that is lost may only be cut off
+// ------------------------------------------------------------------ network splits: a lost node may still be running
 
-/// Whether what it does then matters: the others do not kill it, or it may kill them first. `others` have not reacted yet.
+/// Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
+/// before they react.
 fn mayGoOn(fencer: Fencer, others: Situation, h: int): bool =
   h in onRing(others.cib)
     and not unarmed(optionsOf(others.cib))
     and (not isKilled(fencer, others, h) or size(members(others.cib)) == 1)
 
+/// Whether the partition `side` is allowed to fence the node, and its devices really stop it.
 fn isKilled(fencer: Fencer, side: Situation, h: int): bool {
   let options = optionsOf(side.cib)
   return options.fencing and (options.quorate or options.policy == Ignore) and kills(fencer, side, h)
 }
 
-/// Both sides have reacted: `others` without the node `h`, and that node `alone`.
+/// The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
 fn violationsApart(fencer: Fencer, was: Scene, h: int, others: Scene, alone: Scene): list<Violation> {
-  let shot = isKilled(fencer, others.at, h)
-  let shoots = forall n in members(others.at.cib): isKilled(fencer, alone.at, n)
-  if shot or shoots {
-    return if shot and shoots and races(fencer, others.at, alone.at) then [FenceRace] else []
+  let isFenced = isKilled(fencer, others.at, h)
+  let fencesOthers = forall n in members(others.at.cib): isKilled(fencer, alone.at, n)
+  if isFenced or fencesOthers {
+    return if isFenced and fencesOthers and races(fencer, others.at, alone.at) then [FenceRace] else []
   }
   var all: list<Violation> = []
   for name, old in was.survey.services {
-    let there = sole(others.survey.services[name])
-    let both = there + sole(alone.survey.services[name])
-    if not old.auxiliary and size(both) > max(size(there), size(sole(old)), 1) {
+    let withOthers = sole(others.survey.services[name])
+    let both = withOthers + sole(alone.survey.services[name])
+    if not old.auxiliary and size(both) > max(size(withOthers), size(sole(old)), 1) {
       all := append(all, SplitBrain(name: name))
-    } else if not old.auxiliary and h in sole(old) and there - sole(old) != {} {
+    } else if not old.auxiliary and h in sole(old) and withOthers - sole(old) != {} {
       all := append(all, Overlaps(name: name))
     }
   }
   return all
 }
 
-/// Where it is in the role that not all nodes may have at once.
+/// The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started.
 fn sole(service: Service): set<int> = if service.cloned then service.leaders else service.hosts
 
-/// Some single events are two mishaps: a split in which both shots land, a failure and then a failed recovery. That these cost
-/// a service is told only to whoever asks about two faults.
+/// The fault budget below which a violation is not reported. Some single events amount to two faults: a split in which both nodes are
+/// fenced, and a failure followed by a failed recovery.
 fn leastFaults(violation: Violation, events: list<Event>): int =
   if violation == FenceRace
     or violation is Stranded(_) and exists e in events: e is CannotStart(_, _) or e is CannotStop(_, _)

@@ -1,4 +1,5 @@
-/// One transition of a cluster: what the policy engine plans, and what comes of it. All succeeds that is not broken.
+/// One transition of a cluster: the scheduler's plan, and the result of executing it. Every action succeeds unless an injected fault
+/// affects it.
 
 use cluster/outcomes: Ending, Job, Own, ended, forgiven, forgotten, isProbe, ownOf, runs, sorted, unwatched
 use cluster/peers: down, present, updated
@@ -12,26 +13,28 @@ use survival/fencer: Fencer, confirms
 use survival/situation: Defect, Situation, flagged, kindOf, recounted
 use survival/survey: Survey, surveyOf
 
-/// Depends on the CIB alone, so it can be remembered. A cluster at rest has no steps.
+/// The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
 type Plan = { steps: map<int, Step>, survey: Survey }
 
 /// A resource on a node.
 type Copy = { name: text, host: int }
 
-/// A fencing of a node; with `on`, an unfencing.
+/// A request to fence a node, or with `on` to unfence it.
 type Request = { host: int, on: bool }
 
-/// `done`: in its order. `unanswered`: what no device could do. `failed`: the defects that were met.
+/// The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
+/// `failed` the defects that made an operation fail.
 type Round = { at: Situation, done: list<Deed>, unanswered: set<Request>, failed: set<Defect> }
 
 fn planOf(cib: Cib): Plan {
   let transition = schedule(cib)
   let steps = { id: withGuests(transition.work, id, s) for id, s in feasible(transition) }
-  let resting = forall _, s in steps: not changes(s.deed)
-  return Plan(steps: if resting then {} else steps, survey: surveyOf(transition.work, resting))
+  let quiescent = forall _, s in steps: not changes(s.deed)
+  return Plan(steps: if quiescent then {} else steps, survey: surveyOf(transition.work, quiescent))
 }
 
-/// In an invalid transition some steps wait for an action that is not in the graph, or for each other. They are never taken.
+/// The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
+/// Those are omitted.
 fn feasible(transition: Transition): map<int, Step> {
   let all = stepsIn(transition)
   let stuck = { s.action for s in transition.synapses where s.missing != [] }
@@ -44,186 +47,196 @@ fn feasible(transition: Transition): map<int, Step> {
   return all - stuck - keys(left)
 }
 
-/// The fencing of a guest is only an event of the graph, but all that ran there has ended by then.
+/// The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
+/// changed to record that.
 fn withGuests(work: Work, id: int, step: Step): Step {
   let action = work.actions[id]
   return if action.task == Fence and action.pseudo then step with { deed: Releases(host: action.host ?? 0) } else step
 }
 
-fn changes(deed: Deed): bool = match deed {
+/// Whether an action changes the state of the cluster.
+fn changes(action: Deed): bool = match action {
   Passes => false
   Runs(_, job) => job.task != "notify"
   _ => true
 }
 
-/// A cluster that still finds something to do after so many transitions is taken never to rest. A start may be tried on each node.
+/// The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
 fn mostRounds(cib: Cib): int = 12 + 2 * size(cib.nodes)
 
-/// Each step after those that it waits for. A failed operation aborts the transition; a failed fencing holds up what waits for it.
+/// Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
+/// for it.
 fn carriedOut(given: Situation, plan: Plan, fencer: Fencer): Round {
-  var round = Round(at: given, done: [], unanswered: {}, failed: {})
+  var result = Round(at: given, done: [], unanswered: {}, failed: {})
   var left = plan.steps
   var stuck: set<int> = {}
   var ready = readyIn(left, stuck)
-  while ready != {} and round.failed == {} limit 100_000 {
+  while ready != {} and result.failed == {} limit 100_000 {
     for id in ready {
       match left[id].deed {
-        Fences(h, action) where not confirms(fencer, round.at, h) and (action != "on" or round.at.silent != {}) => {
+        Fences(h, fenceAction) where not confirms(fencer, result.at, h) and (fenceAction != "on" or result.at.silent != {}) => {
           stuck := stuck + { id }
-          round.unanswered := round.unanswered + { Request(host: h, on: action == "on") }
+          result.unanswered := result.unanswered + { Request(host: h, on: fenceAction == "on") }
         }
-        deed => {
-          if changes(deed) { round := did(round, deed, plan.survey) }
+        action => {
+          if changes(action) { did(result, action, plan.survey) }
         }
       }
     }
     left := left - ready
     ready := readyIn(left, stuck)
   }
-  return round
+  return result
 }
 
+/// The steps in `left` that have no predecessor in `left` or `stuck`.
 fn readyIn(left: map<int, Step>, stuck: set<int>): set<int> {
   let open = keys(left) + stuck
   return { id for id, s in left where no a in s.after: a in open }
 }
 
-fn did(given: Round, deed: Deed, survey: Survey): Round {
-  var round = given with { done: append(given.done, deed) }
-  let at = given.at
-  match deed {
+/// Executes one action, and records its result.
+fn did(inout result: Round, action: Deed, survey: Survey) {
+  result.done := append(result.done, action)
+  let cluster = result.at
+  match action {
     Passes => ignore "there is nothing to do"
     Runs(h, job) => {
       let defect = Defect(name: job.name, host: h, task: taskOf(job))
-      let known = recorded(ownAt(at, h), job with { task: defect.task })
-      if defect in at.defects {
-        round.at := broke(at, h, known, survey)
-        round.failed := round.failed + { defect }
+      let known = recorded(ownAt(cluster, h), job with { task: defect.task })
+      if defect in cluster.defects {
+        result.at := broke(cluster, h, known, survey)
+        result.failed := result.failed + { defect }
       } else if job.task != "migrate_to" {
-        round.at := succeeded(at, h, known, survey)
+        result.at := succeeded(cluster, h, known, survey)
       }
     }
-    Ends(h, job) => round.at := knowing(at, h, unwatched(sorted(ownAt(at, h)), recorded(ownAt(at, h), job)))
-    Forgives(h, name) => round.at := knowing(at, h, forgiven(ownAt(at, h), name))
-    Forgets(h, name) => round.at := knowing(at, h, forgotten(ownAt(at, h), name))
-    Fences(h, action) => round.at := if action == "on" then admitted(at, h) else gone(at, h)
-    Releases(h) => round.at := gone(at, h)
+    Ends(h, job) => result.at := knowing(cluster, h, unwatched(sorted(ownAt(cluster, h)), recorded(ownAt(cluster, h), job)))
+    Forgives(h, name) => result.at := knowing(cluster, h, forgiven(ownAt(cluster, h), name))
+    Forgets(h, name) => result.at := knowing(cluster, h, forgotten(ownAt(cluster, h), name))
+    Fences(h, fenceAction) => result.at := if fenceAction == "on" then admitted(cluster, h) else gone(cluster, h)
+    Releases(h) => result.at := gone(cluster, h)
   }
-  return round
 }
 
-/// A live migration and a reload leave behind what a start does.
+/// The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
 fn taskOf(job: Job): text = if job.task == "migrate_from" or job.task == "reload-agent" then "start" else job.task
 
-/// What was stopped or demoted; a live migration interrupts nothing.
+/// The instances that were stopped or demoted. A live migration does not count as an interruption.
 fn interrupted(done: list<Deed>): set<Copy> {
-  var ceased: set<Copy> = {}
+  var stoppedOrDemoted: set<Copy> = {}
   var migrated: set<Copy> = {}
-  for deed in done {
-    match deed {
-      Runs(h, job) where job.task == "stop" or job.task == "demote" => ceased :=
-        ceased + { Copy(name: job.name, host: h) }
+  for action in done {
+    match action {
+      Runs(h, job) where job.task == "stop" or job.task == "demote" => stoppedOrDemoted :=
+        stoppedOrDemoted + { Copy(name: job.name, host: h) }
       Runs(h, job) where job.task == "migrate_to" => migrated := migrated + { Copy(name: job.name, host: h) }
-      _ => ignore "nobody notices"
+      _ => ignore "the action interrupts no resource"
     }
   }
-  return ceased - migrated
+  return stoppedOrDemoted - migrated
 }
 
-// ------------------------------------------------------------------ what nodes record
+// ------------------------------------------------------------------ the operation history of nodes
 
-fn ownAt(at: Situation, h: int): Own = ownOf(at.cib.nodes[h])
+fn ownAt(cluster: Situation, h: int): Own = ownOf(cluster.cib.nodes[h])
 
-fn knowing(inout at: Situation, h: int, own: Own) {
-  let node = at.cib.nodes[h]
-  at.cib.nodes[h] := if kindOf(node) == "cluster" or isSatellite(node) then updated(node, own) else present(node, own)
+/// Replaces a node's operation history. A remote or guest node is also marked as online.
+fn knowing(inout cluster: Situation, h: int, history: Own) {
+  let node = cluster.cib.nodes[h]
+  cluster.cib.nodes[h] := if kindOf(node) == "cluster" or isSatellite(node) then updated(node, history) else present(node, history)
 }
 
-/// Older clusters recorded the instances of a clone under numbers, though all are alike.
-fn recorded(own: Own, job: Job): Job {
+/// Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
+/// anonymous clones too.
+fn recorded(history: Own, job: Job): Job {
   if job.number != None { return job }
-  let mine = [h for h in own.histories where h.name == job.name]
+  let mine = [h for h in history.histories where h.name == job.name]
   return match first([h for h in mine where runs(h.outcomes)] + mine) {
     Some(h) => job with { number: h.number }
     None => job
   }
 }
 
-/// A reboot mends what was broken on a node. Only ring nodes and satellites wait for somebody to bring them back.
-fn gone(given: Situation, h: int): Situation {
-  var at = given with { defects: { d for d in given.defects where d.host != h } }
-  let node = flagged(down(at.cib.nodes[h]), "#node-unfenced", false) with { promotions: [] }
+/// Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
+fn gone(inout cluster: Situation, h: int) {
+  cluster.defects := { d for d in cluster.defects where d.host != h }
+  let node = flagged(down(cluster.cib.nodes[h]), "#node-unfenced", false) with { promotions: [] }
   if kindOf(node) == "cluster" or isSatellite(node) {
-    at.cib.nodes[h] := node
-    return recounted(at with { away: at.away + { h } })
+    cluster.cib.nodes[h] := node
+    cluster.away := cluster.away + { h }
+    recounted(cluster)
+  } else {
+    cluster.cib.nodes[h] := flagged(node, "#fenced", kindOf(node) == "remote")
   }
-  at.cib.nodes[h] := flagged(node, "#fenced", kindOf(node) == "remote")
-  return at
 }
 
-fn admitted(inout at: Situation, h: int) {
-  at.cib.nodes[h] := flagged(flagged(at.cib.nodes[h], "#node-unfenced", true), "#device-changed", false)
+fn admitted(inout cluster: Situation, h: int) {
+  cluster.cib.nodes[h] := flagged(flagged(cluster.cib.nodes[h], "#node-unfenced", true), "#device-changed", false)
 }
 
+/// Records a successful operation, with its effects on remote nodes and promotion scores.
 fn succeeded(given: Situation, h: int, job: Job, survey: Survey): Situation {
-  let own = ownAt(given, h)
+  let history = ownAt(given, h)
   let found =
     isProbe(job)
-      and exists one in own.histories: one.name == job.name and one.number == job.number and runs(one.outcomes)
+      and exists one in history.histories: one.name == job.name and one.number == job.number and runs(one.outcomes)
   let ending = Ending(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
-  let at = knowing(given, h, ended(sorted(own), job, ending, true))
-  if job.task == "stop" { return withdrawn(at, h, job) }
-  if job.task != "start" { return at }
-  if job.type == "remote" { return connected(at, job.name) }
+  let cluster = knowing(given, h, ended(sorted(history), job, ending, true))
+  if job.task == "stop" { return withdrawn(cluster, h, job) }
+  if job.task != "start" { return cluster }
+  if job.type == "remote" { return connected(cluster, job.name) }
   return match get(survey.services, job.name) {
-    Some(s) where s.promotable => wishing(at, h, job)
-    _ => at
+    Some(s) where s.promotable => wishing(cluster, h, job)
+    _ => cluster
   }
 }
 
-fn connected(inout at: Situation, name: text) {
-  for h in indices(at.cib.nodes) {
-    let node = at.cib.nodes[h]
+/// Marks the remote node of this name as online.
+fn connected(inout cluster: Situation, name: text) {
+  for h in indices(cluster.cib.nodes) {
+    let node = cluster.cib.nodes[h]
     if node.name == name {
-      at.cib.nodes[h] := flagged(present(node, ownOf(node)), "#fenced", false)
+      cluster.cib.nodes[h] := flagged(present(node, ownOf(node)), "#fenced", false)
     }
   }
 }
 
-/// An instance that stops no longer asks to be promoted. A refusal stays.
-fn withdrawn(inout at: Situation, h: int, job: Job) {
-  at.cib.nodes[h].promotions := [
+/// Removes the promotion score of an instance that stops. A negative score remains.
+fn withdrawn(inout cluster: Situation, h: int, job: Job) {
+  cluster.cib.nodes[h].promotions := [
     p
-    for p in at.cib.nodes[h].promotions
+    for p in cluster.cib.nodes[h].promotions
     where p.name != job.name or p.number != job.number or p.score < 0
   ]
 }
 
 const usualWish: int = 5
 
-/// An instance that starts asks to be promoted, but no more than any other does. In a container it may do so in its host's name.
-fn wishing(inout at: Situation, h: int, job: Job) {
+/// Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
+/// in a container may set the score on the container's host, so it is set on all nodes.
+fn wishing(inout cluster: Situation, h: int, job: Job) {
   var score = usualWish
-  for node in at.cib.nodes {
+  for node in cluster.cib.nodes {
     score := min([score] + [p.score for p in node.promotions where p.name == job.name and p.score > 0])
   }
-  for n in if kindOf(at.cib.nodes[h]) == "container" then indices(at.cib.nodes) else [h] {
-    if no p in at.cib.nodes[n].promotions: p.name == job.name and (job.number == None or p.number == job.number) {
-      at.cib.nodes[n].promotions := append(
-        at.cib.nodes[n].promotions,
+  for n in if kindOf(cluster.cib.nodes[h]) == "container" then indices(cluster.cib.nodes) else [h] {
+    if no p in cluster.cib.nodes[n].promotions: p.name == job.name and (job.number == None or p.number == job.number) {
+      cluster.cib.nodes[n].promotions := append(
+        cluster.cib.nodes[n].promotions,
         Promotion(name: job.name, number: job.number, score: score)
       )
     }
   }
 }
 
-/// A start that is not fatal is tried again until the threshold is reached: these attempts are taken at once. Without a
-/// threshold they are not counted, so that the situation repeats.
-fn broke(at: Situation, h: int, job: Job, survey: Survey): Situation {
-  let fatal = job.task == "stop" or truth(merged(at.cib.settings, nobody), "start-failure-is-fatal", true)
-  let own = ended(sorted(ownAt(at, h)), job, Ending(status: 0, code: 1, at: at.cib.now), fatal)
-  return knowing(at, h, if fatal then own else withCount(own, job.name, max(1, survey.services[job.name].threshold)))
+/// Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
+/// attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
+fn broke(cluster: Situation, h: int, job: Job, survey: Survey): Situation {
+  let fatal = job.task == "stop" or truth(merged(cluster.cib.settings, nobody), "start-failure-is-fatal", true)
+  let history = ended(sorted(ownAt(cluster, h)), job, Ending(status: 0, code: 1, at: cluster.cib.now), fatal)
+  return knowing(cluster, h, if fatal then history else withCount(history, job.name, max(1, survey.services[job.name].threshold)))
 }
 
-fn withCount(own: Own, name: text, count: int): Own =
-  own with { failures: [if f.name == name then f with { count: count } else f for f in own.failures] }
+fn withCount(history: Own, name: text, count: int): Own =
+  history with { failures: [if f.name == name then f with { count: count } else f for f in history.failures] }

@@ -1,20 +1,21 @@
-/// A cluster as `muster check CIB.xml` explores it: its CIB, and what is broken without the CIB knowing.
+/// The state of a cluster that `muster check CIB.xml` explores: its CIB, and the faults that the CIB does not record.
 
 use policy/cib: Cib, NodeEntry
 use policy/unpack/nodes: isSatellite
 use policy/values: Block, Value, merged, nobody, word
 
-/// An operation of a resource that fails on a node each time that it is tried.
+/// An operation of a resource that fails on a node every time.
 type Defect = { name: text, host: int, task: text }
 
+/// One state of the search. Here and in the other files, a node (`host`, `h`) is an index into the CIB's list of nodes.
 type Situation = {
   cib: Cib,
   defects: set<Defect>,
-  // fence devices that do not answer
+  // These fence devices do not respond.
   silent: set<text>,
-  // nodes that were lost or fenced, and have not returned
+  // These nodes were lost or fenced, and have not returned.
   away: set<int>,
-  // what the schedule has done, and may undo
+  // The remaining fields record the injected faults that a later event may undo. `revoked` lists tickets.
   standby: set<int>,
   maintenance: set<int>,
   revoked: set<text>,
@@ -24,12 +25,14 @@ type Situation = {
 fn situationOf(cib: Cib): Situation =
   Situation(cib: cib, defects: {}, silent: {}, away: {}, standby: {}, maintenance: {}, revoked: {}, outvoted: false)
 
+/// The node's `#kind` attribute: "cluster", "remote" or "container". A satellite counts as "remote".
 fn kindOf(node: NodeEntry): text =
   if isSatellite(node) then "remote" else word(merged(take(node.permanent, 1), nobody), "#kind", "cluster")
 
-/// Nodes on the ring; others are there when their connection is.
+/// The corosync nodes. Any other node is online only while its connection is.
 fn onRing(cib: Cib): set<int> = { h for h in indices(cib.nodes) where kindOf(cib.nodes[h]) == "cluster" }
 
+/// The corosync nodes that are online.
 fn members(cib: Cib): set<int> = { h for h in onRing(cib) where isUp(cib.nodes[h]) }
 
 fn isUp(node: NodeEntry): bool = match node.peer {
@@ -37,15 +40,16 @@ fn isUp(node: NodeEntry): bool = match node.peer {
   None => false
 }
 
-/// Quorum and coordinator after the membership has changed. Of two nodes each is quorate, as with corosync's `two_node`.
-fn recounted(inout at: Situation) {
-  let up = members(at.cib)
-  let all = size(onRing(at.cib))
-  at.cib.quorate := not at.outvoted and (all == 2 or 2 * size(up) > all)
-  if at.cib.coordinator ?? -1 not in up {
-    at.cib.coordinator := first(up)
-    for h in onRing(at.cib) {
-      at.cib.nodes[h].permanent[0].values["#is_dc"] := said(Some(h) == first(up))
+/// Recomputes quorum and the DC after a membership change. In a cluster of two, each node is quorate alone, as with corosync's
+/// `two_node`.
+fn recounted(inout cluster: Situation) {
+  let up = members(cluster.cib)
+  let all = size(onRing(cluster.cib))
+  cluster.cib.quorate := not cluster.outvoted and (all == 2 or 2 * size(up) > all)
+  if cluster.cib.coordinator ?? -1 not in up {
+    cluster.cib.coordinator := first(up)
+    for h in onRing(cluster.cib) {
+      cluster.cib.nodes[h].permanent[0].values["#is_dc"] := said(Some(h) == first(up))
     }
   }
 }
@@ -60,6 +64,7 @@ fn said(truth: bool): Value =
     thousandths: None
   )
 
+/// The attribute value "1", which also counts as true.
 const yes: Value = Value(
   text: "1",
   truth: Some(true),
@@ -71,9 +76,9 @@ const yes: Value = Value(
 
 fn lacking(blocks: list<Block>, names: set<text>): list<Block> = [b with { values: b.values - names } for b in blocks]
 
-/// Sets or deletes an attribute that outlasts a reboot. The first block has the built-in attributes, and always counts.
-fn flagged(given: NodeEntry, name: text, raised: bool): NodeEntry {
+/// Sets or deletes a permanent node attribute. It is set in the first block, which has the built-in attributes and always applies.
+fn flagged(given: NodeEntry, name: text, isSet: bool): NodeEntry {
   var node = given with { permanent: lacking(given.permanent, { name }), transient: lacking(given.transient, { name }) }
-  if raised { node.permanent[0].values[name] := yes }
+  if isSet { node.permanent[0].values[name] := yes }
   return node
 }

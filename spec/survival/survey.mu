@@ -1,4 +1,4 @@
-/// What the search keeps of a run of the policy engine: where everything is, and what is missing.
+/// The summary of a scheduler run that the search stores: where each resource is active, and which resources are not running.
 
 use policy/unpack/failures: timeoutOf
 use policy/unpack/options: unarmed
@@ -9,34 +9,35 @@ use survival/lacks: Goal, Lack, lacksOf
 
 /// A primitive with all its instances.
 type Service = {
-  // its first instance, and the name of its outermost parent
+  // The index of its first instance, and the name of its outermost parent.
   instance: int,
   top: text,
   cloned: bool,
   promotable: bool,
-  // fence devices and connections serve the cluster, and no client
+  // It is a fence device or a remote connection, which serves the cluster and no client.
   auxiliary: bool,
-  // it ends with the container that it runs in
+  // It stops together with the container in which it runs.
   contained: bool,
   critical: bool,
-  // 0: there is none
+  // Its migration-threshold, or 0 if it has none. `expires` is true if it has a failure-timeout.
   threshold: int,
   expires: bool,
-  // a failure that was recovered from still has an effect
+  // A failure still affects the resource after recovery, through the threshold or a monitor's on-fail.
   remembers: bool,
   hosts: set<int>,
   leaders: set<int>
 }
 
-/// `lacks` is known only of a cluster at rest that can start anything at all.
+/// The primitives by name, and the nodes that can run resources. `outages` is computed only if the cluster is quiescent (the scheduler
+/// plans no change) and is able to start resources at all.
 type Survey = { services: map<text, Service>, available: set<int>, lacks: list<Lack> }
 
-fn surveyOf(work: Work, resting: bool): Survey {
+fn surveyOf(work: Work, quiescent: bool): Survey {
   let services = servicesOf(work)
   return Survey(
     services: services,
     available: { h for h in indices(work.hosts) where available(work.hosts[h]) and not work.hosts[h].closed },
-    lacks: if resting and not unarmed(work.options) and work.hosts != [] then lacksOf(work, missing(work, services))
+    lacks: if quiescent and not unarmed(work.options) and work.hosts != [] then lacksOf(work, missing(work, services))
     else []
   )
 }
@@ -57,7 +58,7 @@ fn servicesOf(work: Work): map<text, Service> {
   return all
 }
 
-/// During a live migration a resource is recorded on both nodes, and runs on one.
+/// The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
 fn passing(resource: Resource): set<int> = match resource.migration {
   Some(m) => { m.target }
   None => toSet(resource.dangling)
@@ -84,6 +85,7 @@ fn serviceOf(work: Work, r: int): Service {
   )
 }
 
+/// The goals that are not met, each with the first instance of its primitive.
 fn missing(work: Work, services: map<text, Service>): map<Goal, int> =
   {
     Goal(name: name, leads: false): s.instance
@@ -96,7 +98,7 @@ fn missing(work: Work, services: map<text, Service>): map<Goal, int> =
       where s.promotable and s.hosts != {} and s.leaders == {}
     }
 
-/// It failed, and the cluster may not touch it.
+/// Whether the resource has failed and is blocked, so that the cluster may not recover it.
 fn isStuck(work: Work, service: Service): bool {
   let resource = work.resources[service.instance]
   return
@@ -105,7 +107,8 @@ fn isStuck(work: Work, service: Service): bool {
       and exists h in service.hosts: exists f in work.cib.nodes[h].failures: f.name == resource.name
 }
 
-/// A bundle does with any one replica; its first container stands for all of them.
+/// Whether this part of a bundle may be inactive without counting as an outage. One running replica is enough for a bundle. If none runs,
+/// its first container represents all of them.
 fn isSpare(work: Work, service: Service): bool {
   let replicas = work.resources[work.resources[service.instance].bundle ?? service.instance].replicas
   if replicas == [] { return false }
