@@ -22,7 +22,7 @@ type ResourceEntry = {
 }
 
 /// One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
-/// unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `latest` marks the last_failure
+/// unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `isLastFailure` marks the last_failure
 /// entry. `source` and `target` are the nodes of a migration.
 type Outcome = {
   task: text,
@@ -101,7 +101,7 @@ type Order = {
 type Among = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
 /// A ticket constraint (`rsc_ticket`); `loss` is its loss-policy.
 type Ticket = { ticket: text, resource: int, role: int, loss: text }
-/// `Places` is a location, `Together` a colocation and `Needs` a ticket constraint. For `Unowned`, see unowned.mu.
+/// A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu).
 type Constraint =
   | Places(Location)
   | Together(Colocation)

@@ -1,23 +1,38 @@
-/// The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage takes
-/// the working set (`Work`, in state.mu) and returns an updated one. The stages run in this order, which affects the result:
-///  1. `found` unpacks options, nodes and resources (options.mu, hosts.mu, resources.mu, replicas.mu).
-///  2. `withHistory` unpacks operation history (history.mu, outcomes.mu, migrations.mu, failures.mu, remedies.mu, remotes.mu).
-///  3. `withConstraints` applies node health, constraints, shutdown locks and stickiness (health.mu, locations.mu,
-///     colocations.mu, orders.mu, tickets.mu, unowned.mu, locks.mu).
-///  4. `withLimits` applies migration-threshold and exclusive resource discovery (this file).
-///  5. `withInner` adds implicit constraints (inner.mu, containers.mu, unfencing.mu).
-///  6. `withChanges` handles changed resource definitions (changes.mu).
-///  7. `assigned` assigns resources to nodes and chooses roles (assign.mu, together.mu, ranking.mu, room.mu, placing.mu,
-///     promotion.mu).
-///  8. `withProbes` schedules probes (probes.mu); `withoutOldFailures` clears fail counts of removed resources (changes.mu).
-///  9. `planned` schedules the actions of each resource (plan.mu, moves.mu, recurring.mu).
-/// 10. `withContact` orders actions around Pacemaker Remote connections (contact.mu).
-/// 11. `withFencing` schedules fencing and node shutdowns (fencing.mu).
-/// 12. `tied` expands orderings into relations between actions (ties.mu); `withoutBlindStarts` adds some for probes (caution.mu).
-/// 13. `settled` propagates action flags along the relations to a fixed point (settle.mu, bonds.mu, flags.mu, effects.mu).
-/// 14. `withCautions` adds the other probe orderings (caution.mu); `withoutDeadlocks` breaks migration cycles (synapses.mu).
-/// 15. `withNotices` schedules clone notifications (notices.mu); `withMaintenance` updates remote nodes' state (contact.mu).
-/// 16. `graphOrder` and `synapse` select the actions of the graph and their inputs (synapses.mu).
+/// The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage updates
+/// the `SchedulerState` (state.mu). The order of the stages affects the result. Titles in quotes are sections of Pacemaker Explained.
+///
+/// Unpacking (unpack/)
+///  1. `unpackConfiguration` reads "Cluster Options", the "Node State" of each node, and the resources with their meta-attributes.
+///  2. `unpackHistory` derives roles, active nodes and failures from "Resource History", and applies on-fail and failure-timeout.
+///
+/// Constraints (constraints/)
+///  3. `applyConstraints` applies node-health-strategy, the location, colocation, ordering and ticket constraints, shutdown-lock and
+///     resource-stickiness.
+///  4. `applyThresholdsAndDiscovery` (in this file) bans nodes by migration-threshold and resource-discovery=exclusive.
+///  5. `addImplicitConstraints` orders each stop before its start, and orders and colocates the parts of "Collective Resources".
+///  6. `handleDefinitionChanges` (actions/changes.mu) reloads or restarts changed resources, and applies stop-orphan-actions.
+///
+/// Assignment (assign/)
+///  7. `assignResources` chooses nodes by score, colocation and placement-strategy, and chooses the instances to promote.
+///
+/// Actions (actions/)
+///  8. `scheduleProbes` probes resources where their state is unknown (enable-startup-probes, resource-discovery).
+///  9. `clearOrphanFailCounts` clears the fail counts of resources that are no longer configured (stop-orphan-resources).
+/// 10. `scheduleActions` schedules the stops, starts, role changes, migrations (allow-migrate) and recurring monitors.
+/// 11. `orderRemoteActions` orders the actions on Pacemaker Remote nodes relative to the start and stop of their connections.
+/// 12. `scheduleFencingAndShutdowns` fences unclean nodes before their resources are recovered ("Fencing"), and shuts nodes down
+///     after their resources have stopped.
+///
+/// The graph (graph/)
+/// 13. `expandOrderings` turns the orderings between resources into relations between particular actions.
+/// 14. `blockUnprobedInstances` keeps an active clone from starting further instances while one of its probes is unrunnable.
+/// 15. `collectProbeOrderings` finds the actions that must wait for a probe, because the probe may find its resource active.
+/// 16. `propagateActionFlags` makes mandatory orderings restart or block their dependents (`kind`, `symmetrical`, `interleave`).
+/// 17. `addProbeOrderings` adds the orderings of stage 15 for the actions that have turned out to be needed.
+/// 18. `breakMigrationCycles` drops the utilization orderings that would deadlock two resources that swap nodes.
+/// 19. `scheduleNotifications` (actions/notifications.mu) implements the clone option `notify`.
+/// 20. `scheduleMaintenanceUpdate` (actions/remote-orderings.mu) records changes in the maintenance state of remote and guest nodes.
+/// 21. `graphOrder` and `synapse` select the actions of the graph and their inputs, as `crm_simulate --save-graph` shows them.
 
 use policy/actions/actions: latest
 use policy/assign/assign: assigned
@@ -52,9 +67,10 @@ use policy/constraints/unowned: withUnowned
 /// An action of the graph, with the `inputs` that must complete before it. `missing` are inputs that are not in the graph, so the
 /// action can never run.
 type Synapse = { action: int, inputs: list<int>, missing: list<int> }
-/// The scheduler's result: the final working set and the transition graph.
+/// The scheduler's result: the final state and the transition graph.
 type Transition = { work: Work, synapses: list<Synapse> }
 
+/// Computes the transition for a CIB. The comment at the head of this file describes each stage.
 fn schedule(cib: Cib): Transition {
   var work = found(cib)
   withHistory(work)
@@ -66,19 +82,20 @@ fn schedule(cib: Cib): Transition {
   withProbes(work)
   withoutOldFailures(work)
   planned(work)
-  work := withContact(work)
+  withContact(work)
   withFencing(work)
-  work := tied(work)
-  work := withoutBlindStarts(work)
+  tied(work)
+  withoutBlindStarts(work)
   let probeOrderings = cautions(work)
   settled(work)
   withCautions(work, probeOrderings)
   withoutDeadlocks(work)
   withNotices(work)
-  work := withMaintenance(work)
+  withMaintenance(work)
   return Transition(work: work, synapses: [synapse(work, a) for a in graphOrder(work)])
 }
 
+/// The synapse of an action of the graph.
 fn synapse(work: Work, a: int): Synapse {
   let all = if work.before[a] == [] then nothing else [t.first for t in tiesBefore(work, a) where waits(work, t)]
   if forall b in all: kept(work, b) { return Synapse(action: a, inputs: all, missing: nothing) }
@@ -89,7 +106,7 @@ fn synapse(work: Work, a: int): Synapse {
   )
 }
 
-/// Builds the initial working set from the options, nodes and resources, before any operation history is read.
+/// Builds the initial state from the options, nodes and resources, before any operation history is read.
 fn found(cib: Cib): Work {
   let options = optionsOf(cib)
   var work = Work(
@@ -167,7 +184,10 @@ fn withConstraints(inout work: Work) {
       }
     }
   }
-  work := withStickiness(withLocations(withLocks(withUnowned(work))))
+  withUnowned(work)
+  withLocks(work)
+  withLocations(work)
+  withStickiness(work)
 }
 
 /// Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,

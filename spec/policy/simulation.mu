@@ -8,24 +8,24 @@ type Cue = { inputs: list<int>, pseudo: bool, priority: int, fails: bool }
 
 /// The indices of the actions in execution order. The graph is scanned until no further action can run. A failure aborts the
 /// transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
-fn rehearsed(cues: list<Cue>): list<int> {
-  var over = [false for c in cues]
-  var waiting = [i for i in indices(cues)]
+fn rehearsed(actions: list<Cue>): list<int> {
+  var completed = [false for c in actions]
+  var waiting = [i for i in indices(actions)]
   var order: list<int> = []
   var aborted = false
   var before = -1
   while size(order) > before limit 1_000_000 {
     before := size(order)
     for i in waiting {
-      let cue = cues[i]
-      let urgent = cue.priority >= infinity
-      if (urgent or cue.pseudo or not aborted) and forall j in cue.inputs: over[j] and (urgent or not cues[j].fails) {
-        over[i] := true
+      let action = actions[i]
+      let urgent = action.priority >= infinity
+      if (urgent or action.pseudo or not aborted) and forall j in action.inputs: completed[j] and (urgent or not actions[j].fails) {
+        completed[i] := true
         order := append(order, i)
-        aborted := aborted or cue.fails
+        aborted := aborted or action.fails
       }
     }
-    waiting := [i for i in waiting where not over[i]]
+    waiting := [i for i in waiting where not completed[i]]
   }
   return order
 }

@@ -1,7 +1,7 @@
-/// The scheduler's working set (`Work`) and the types in it. Nodes, resources, actions and colocations are referred to by their
-/// index in its lists. By convention `h` is a node, `r` and `s` are resources, `m` is a member, and `a` and `b` are actions.
-/// Several names differ from Pacemaker's: a `Host` is a node, a `Spot` a location constraint, a `Pull` a colocation, a `Tie` an
-/// ordering relation between two actions, a `Bond` one of its flags, and an event a pseudo-action.
+/// The scheduler's state (`SchedulerState`) and the types in it. Nodes, resources, actions and colocations are referred to by their
+/// index in its lists. By convention `h` is a node (a host), `r` and `s` are resources, `m` is a member, and `a` and `b` are
+/// actions. Where Pacemaker says "then" for the second action of an ordering, fields and variables say `next`, because "then" is a
+/// keyword.
 
 use policy/actions/causes: Cause
 use policy/cib: Cib, Operation, Sort, Ticket
@@ -16,13 +16,13 @@ const promoted: int = 4
 
 const nothing: list<int> = []
 
-/// The values of no-quorum-policy: ignore, freeze, stop (`Halt`), demote and fence.
+/// The values of no-quorum-policy: ignore, freeze, stop (`StopResources`), demote and fence.
 type Policy = Ignore | Freeze | Halt | DemoteAll | FenceAll
 
-/// The values of placement-strategy: default (`ByScore`), utilization (`ByRoom`), balanced and minimal.
+/// The values of placement-strategy: default (`ByScore`), utilization (`ByUtilization`), balanced and minimal.
 type Placement = ByScore | ByRoom | Balanced | Minimal
 
-/// The cluster options; options.mu maps each to its name in the CIB.
+/// The cluster options; unpack/options.mu maps each to its name in the CIB.
 type Options = {
   quorate: bool,
   policy: Policy,
@@ -51,11 +51,12 @@ type Options = {
   pending: int
 }
 
-/// The kind of a node: a cluster node (`Member`), a remote node, or a guest node, which includes bundle nodes.
+/// The kind of a node: a cluster node (`ClusterMember`), a remote node, or a guest node, which includes bundle nodes.
 type Reach = Member | Remote | Guest
 
-/// Whether a node is a full cluster node, in the corosync membership. A satellite (see hosts.mu) is a `Member` that is not in it.
-fn isOnRing(host: Host): bool = host.reach == Member and "#satellite" not in host.attributes
+/// Whether a node is a full cluster node, in the corosync membership. A satellite (see unpack/nodes.mu) is a `ClusterMember` that
+/// is not in it.
+fn isOnRing(node: Host): bool = node.reach == Member and "#satellite" not in node.attributes
 
 /// A node and its state.
 type Host = {
@@ -65,7 +66,7 @@ type Host = {
   connection: int?,
   // it is a bundle node, on which only the bundle's own resource may run
   closed: bool,
-  // the summed priority of the healthy resources on it and in its guests, for priority-fencing-delay
+  // the total priority of the healthy resources on it and in its guests, for priority-fencing-delay
   importance: int,
   // the initial score of every resource on this node
   score: int,
@@ -160,7 +161,7 @@ type Resource = {
   threshold: int,
   // the highest role that target-role allows; `unknown` if there is no limit
   target: int,
-  // its current role; `next` is its role after the transition
+  // its current role; `nextRole` is its role after the transition
   role: int,
   next: int,
   // the nodes on which it is active
@@ -226,9 +227,9 @@ type Task =
   // pseudo-action: updates the recorded maintenance state of remote and guest nodes
   | Maintained
 
-/// An operation key, which identifies an action of a resource or node. For a notification, `about` is the notified task and
-/// `moment` is pre, post, confirmed-pre or confirmed-post. `moment` also holds the constraint or set ID for `Enough` and
-/// `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
+/// An operation key, which identifies an action of a resource or node. For a notification, `notifiedTask` is the notified task and
+/// `qualifier` is pre, post, confirmed-pre or confirmed-post. `qualifier` also holds the constraint or set ID for
+/// `CloneMinRunnable` and `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
 type Key = { task: Task, interval: int, about: Task?, moment: text }
 
 /// Identifies an action that belongs to no resource, such as fencing or a shutdown.
@@ -262,18 +263,18 @@ type Action = {
   reason: Cause?
 }
 
-/// A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). bonds.mu and settle.mu
-/// apply the flags, and synapses.mu reads them to choose inputs.
+/// A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). graph/ordering-flags.mu
+/// and graph/propagation.mu apply the flags, and graph/synapses.mu reads them to choose inputs.
 type Bond =
   // the actions are ordered if both happen
   | After
   // if `first` is required, so is `next`
   | Implies
-  // like `Implies`, but only for the instances on the node of `first`
+  // like `FirstImpliesThen`, but only for the instances on the node of `first`
   | ImpliesThere
   // if `next` is required, so is `first`
   | Implied
-  // like `Implied`, but only if the resource is promoted
+  // like `ThenImpliesFirst`, but only if the resource is promoted
   | ImpliedPromoted
   // if `first` is unrunnable, so is `next`
   | Blocks
@@ -285,7 +286,7 @@ type Bond =
   | Else
   // symmetrical=false: an unrunnable `first` blocks `next`, unless the resource is already in the state that `next` produces
   | OneWay
-  // a runnable `first` counts towards the `least` of `next`
+  // a runnable `first` counts towards the `minRunnable` of `next`
   | Counts
   // if `first` is required and runnable, `next` is in the graph even if it is optional
   | ShowsNext
@@ -293,7 +294,7 @@ type Bond =
   | ShowsFirst
   // if `next` is required, `first` becomes optional
   | Cancels
-  // like `Blocks`, but dropped if `first` is unrunnable while its resource is active
+  // like `UnrunnableFirstBlocks`, but dropped if `first` is unrunnable while its resource is active
   | Unsettled
   // an implicit ordering that, unlike others, may order a container after an action inside it
   | OnlyOrder
@@ -311,9 +312,9 @@ type Bond =
 /// An ordering relation between two actions, with its flags. A relation without flags is disabled.
 type Tie = { first: int, next: int, bonds: set<Bond> }
 
-/// One end of an ordering: a particular action (`Done`), or all actions of a resource that have a key (`Any`).
+/// One end of an ordering: a particular action (`OneAction`), or all actions of a resource that have a key (`ByKey`).
 type End = Done(action: int) | Any(resource: int, key: Key)
-/// An ordering that ties.mu expands into `Tie`s once all actions exist.
+/// An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist.
 type Ordering = { first: End, next: End, bonds: set<Bond> }
 
 /// A location constraint, evaluated to a score for each node that it matches.
@@ -344,13 +345,13 @@ type Reason = { resource: int, host: int, score: int, because: text }
 /// A logged change of a resource's scores: on one node, or on all nodes at once.
 type Shift = OnOne(reason: Reason) | OnAll(resource: int, old: list<int?>, new: list<int?>, because: text)
 
-/// The working set that passes through all stages.
+/// The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
 type Work = {
   cib: Cib,
   options: Options,
   hosts: list<Host>,
   resources: list<Resource>,
-  // the CIB entry of each resource ID; `namesakes` lists the resources made from each entry
+  // the CIB entry of each resource ID; `resourcesOfEntry` lists the resources made from each entry
   entries: map<text, int>,
   namesakes: list<list<int>>,
   // the top-level resources, highest priority first
@@ -369,14 +370,14 @@ type Work = {
   // the actions that belong to no resource
   events: map<Event, int>,
   ties: list<Tie>,
-  // for each action, the ties to its predecessors; `after` has those to its successors
+  // for each action, the relations to its predecessors; `after` has those to its successors
   before: list<list<int>>,
   after: list<list<int>>,
   // the nodes to fence, in the order of their discovery
   losses: list<int>,
   // the bundle containers to stop once all history is read and their nodes are known
   broken: list<int>,
-  // the actions whose flags have changed, and which settle.mu must revisit with their successors
+  // the actions whose flags have changed, and which graph/propagation.mu must revisit with their successors
   moved: list<int>,
   shown: list<Shown>,
   chosen: list<Chosen>,

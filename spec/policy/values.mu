@@ -28,16 +28,16 @@ type Block = { rule: Rule, values: map<text, Value> }
 /// The empty context.
 const nobody: About = About(attributes: {}, class: "", provider: "", type: "", operation: "", interval: 0)
 
-fn holds(rule: Rule, about: About): bool = match rule {
-  All(parts) => forall p in parts: holds(p, about)
-  Any(parts) => exists p in parts: holds(p, about)
+fn holds(rule: Rule, context: About): bool = match rule {
+  All(parts) => forall p in parts: holds(p, context)
+  Any(parts) => exists p in parts: holds(p, context)
   Known(known) => known
-  Attribute(name, test, than, as) => passes(get(about.attributes, name), test, than, as)
+  Attribute(name, test, than, as) => passes(get(context.attributes, name), test, than, as)
   Agent(class, provider, type) =>
-    class ?? about.class == about.class
-      and provider ?? about.provider == about.provider
-      and type ?? about.type == about.type
-  Operation(name, interval) => name == about.operation and interval ?? about.interval == about.interval
+    class ?? context.class == context.class
+      and provider ?? context.provider == context.provider
+      and type ?? context.type == context.type
+  Operation(name, interval) => name == context.operation and interval ?? context.interval == context.interval
 }
 
 /// Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
@@ -69,10 +69,10 @@ fn order(a: Value, b: Value, as: Kind): int {
 }
 
 /// Merges the sets whose rules hold. The first set that defines a name gives its value.
-fn merged(blocks: list<Block>, about: About): map<text, Value> {
+fn merged(valueSets: list<Block>, context: About): map<text, Value> {
   var all: map<text, Value> = {}
-  for block in blocks {
-    if holds(block.rule, about) { all := block.values + all }
+  for valueSet in valueSets {
+    if holds(valueSet.rule, context) { all := valueSet.values + all }
   }
   return all
 }
@@ -81,7 +81,8 @@ fn merged(blocks: list<Block>, about: About): map<text, Value> {
 fn room(values: map<text, Value>): map<text, int> =
   { name: v.number ?? 0 for name, v in values where name > "#utilization:" and name < "#utilization;" }
 
-/// Reads a boolean, with a default. `score`, `time` (in milliseconds) and `word` (as text) do the same for their types.
+/// Reads a boolean, with a default. `scoreValue`, `durationValue` (in milliseconds) and `textValue` (as text) do the same for their
+/// types.
 fn truth(values: map<text, Value>, name: text, otherwise: bool): bool = match get(values, name) {
   Some(v) => v.truth ?? otherwise
   None => otherwise

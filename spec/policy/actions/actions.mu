@@ -9,44 +9,44 @@ use policy/state: Action, Bond, End, Event, Key, Ordering, Resource, Task, Tie, 
 const frequent: set<Task> = { Monitor, Start, Running, Stop, Stopped, Promote, Promoted, Demote, Demoted, Reload }
 const plainKeys: map<Task, Key> = { task: Key(task: task, interval: 0, about: None, moment: "") for task in frequent }
 
-fn fits(action: Action, key: Key, host: int?): bool =
-  action.key.task == key.task and (host == None or action.host == host) and action.key == key
+fn fits(action: Action, key: Key, node: int?): bool =
+  action.key.task == key.task and (node == None or action.host == node) and action.key == key
 
-/// The updated working set, and the action that was found or created.
+/// The updated scheduler state, and the action that was found or created.
 type Made = { work: Work, action: int }
 
 /// The key of a task that does not recur.
 fn plain(task: Task): Key = get(plainKeys, task) ?? plainKeys[Monitor] with { task: task }
 fn recurring(interval: int): Key = Key(task: Monitor, interval: interval, about: None, moment: "")
 
-/// The actions of a resource with this key, oldest first. A `host` of None matches any node.
-fn those(work: Work, r: int, key: Key, host: int?): list<int> =
-  [a for a in work.acts[r] where fits(work.actions[a], key, host)]
+/// The actions of a resource with this key, oldest first. A `node` of None matches any node.
+fn those(work: Work, r: int, key: Key, node: int?): list<int> =
+  [a for a in work.acts[r] where fits(work.actions[a], key, node)]
 
-/// The newest action of a resource with this task. A `host` of None matches any node.
-fn latest(work: Work, r: int, task: Task, host: int?): int? {
+/// The newest action of a resource with this task. A `node` of None matches any node.
+fn latest(work: Work, r: int, task: Task, node: int?): int? {
   let all = work.acts[r]
   var at = size(all) - 1
-  while at >= 0 and not does(work.actions[all[at]], task, host) limit size(all) { at := at - 1 }
+  while at >= 0 and not does(work.actions[all[at]], task, node) limit size(all) { at := at - 1 }
   return if at < 0 then None else Some(all[at])
 }
 
-fn does(action: Action, task: Task, host: int?): bool = action.task == task and (host == None or action.host == host)
+fn does(action: Action, task: Task, node: int?): bool = action.task == task and (node == None or action.host == node)
 
 /// Finds or creates the action of a resource with this key on a node. It becomes required as soon as one caller does not pass
 /// `optional`, except that non-recurring actions of an unmanaged resource are optional.
-fn act(given: Work, r: int, key: Key, host: int?, optional: bool): Made {
+fn act(given: Work, r: int, key: Key, node: int?, optional: bool): Made {
   let same = [
     a
     for a in given.acts[r]
-    where fits(given.actions[a], key, if given.actions[a].host == None then None else host)
+    where fits(given.actions[a], key, if given.actions[a].host == None then None else node)
   ]
   var work = given
   var a = first(same) ?? size(given.actions)
   if a == size(given.actions) {
-    work := withAction(work, Some(r), key, host, optional)
-  } else if host != None {
-    work.actions[a].host := host
+    work := withAction(work, Some(r), key, node, optional)
+  } else if node != None {
+    work.actions[a].host := node
   }
   let resource = work.resources[r]
   let action = work.actions[a]
@@ -59,13 +59,13 @@ fn act(given: Work, r: int, key: Key, host: int?, optional: bool): Made {
 }
 
 /// Appends a new action, without looking for an existing one.
-fn withAction(given: Work, r: int?, key: Key, host: int?, optional: bool): Work {
+fn withAction(given: Work, r: int?, key: Key, node: int?, optional: bool): Work {
   let a = size(given.actions)
   let action = Action(
     resource: r,
     key: key,
     task: key.task,
-    host: host,
+    host: node,
     needs: match r {
       Some(known) where key.task == Start or key.task == Promote => given.resources[known].needs
       _ => Nothing
@@ -90,7 +90,7 @@ fn withAction(given: Work, r: int?, key: Key, host: int?, optional: bool): Work 
   }
   match r {
     Some(known) => work.acts[known] := append(work.acts[known], a)
-    None => work.events[Event(host: host, key: key)] := a
+    None => work.events[Event(host: node, key: key)] := a
   }
   return work
 }
@@ -104,18 +104,18 @@ fn possible(inout work: Work, a: int) {
   match action.host {
     None => work.actions[a].runnable := false
     Some(h) => {
-      let host = work.hosts[h]
-      if not reachable(host) {
+      let node = work.hosts[h]
+      if not reachable(node) {
         work.actions[a].runnable := false
-        if action.task == Stop and work.resources[r].managed and not host.unclean {
+        if action.task == Stop and work.resources[r].managed and not node.unclean {
           work := lost(work, h, Unstoppable)
         }
-      } else if host.pending {
+      } else if node.pending {
         work.actions[a].runnable := false
       } else if action.needs == Nothing {
         // On a guest node, the action is runnable only if the guest can be fenced by stopping its container.
         if action.reason != None { work.actions[a].reason := None }
-        let runnable = host.reach != Guest or mayFence(work, h)
+        let runnable = node.reach != Guest or mayFence(work, h)
         if runnable != action.runnable { work.actions[a].runnable := runnable }
       } else {
         byQuorum(work, a, r)
@@ -156,7 +156,7 @@ fn event(given: Work, r: int, task: Task, optional: bool, runnable: bool): Made 
   return Made(work: work, action: made.action)
 }
 
-fn eventOn(work: Work, key: Key, host: int?): int? = get(work.events, Event(host: host, key: key))
+fn eventOn(work: Work, key: Key, node: int?): int? = get(work.events, Event(host: node, key: key))
 
 /// Finds or creates a node's load_stopped pseudo-action, which is always required.
 fn unloaded(given: Work, h: int): Made {
@@ -174,9 +174,9 @@ fn fence(given: Work, h: int): Made {
   let known = eventOn(work, plain(Fence), Some(h))
   let a = known ?? size(work.actions)
   if known == None { work := withAction(work, None, plain(Fence), Some(h), true) }
-  let host = work.hosts[h]
-  let usual: Cause = if host.reach == Guest then GuestUnclean else Unclean
-  work.actions[a].reason := Some(host.cause ?? usual)
+  let node = work.hosts[h]
+  let usual: Cause = if node.reach == Guest then GuestUnclean else Unclean
+  work.actions[a].reason := Some(node.cause ?? usual)
   if mayFence(work, h) { work.actions[a].optional := false }
   return Made(work: work, action: a)
 }
@@ -191,12 +191,12 @@ fn because(made: Made, cause: Cause): Work {
 // ---------------------------------------------------------------- orderings
 
 /// Adds an ordering relation between two actions, unless they already have one with any of these flags.
-fn tie(given: Work, first: int, next: int, bonds: set<Bond>): Work {
+fn tie(given: Work, first: int, next: int, orderFlags: set<Bond>): Work {
   // Search the shorter list: one action, such as a fencing, may have thousands of relations, but both rarely do.
   let fewer = if size(given.after[first]) < size(given.before[next]) then given.after[first] else given.before[next]
-  if bonds == {}
+  if orderFlags == {}
     or exists t in fewer:
-      given.ties[t].next == next and given.ties[t].first == first and given.ties[t].bonds meets bonds {
+      given.ties[t].next == next and given.ties[t].first == first and given.ties[t].bonds meets orderFlags {
     return given
   }
   let t = size(given.ties)
@@ -205,16 +205,16 @@ fn tie(given: Work, first: int, next: int, bonds: set<Bond>): Work {
   after[first] := append(after[first], t)
   before[next] := append(before[next], t)
   return given with {
-    ties: append(given.ties, Tie(first: first, next: next, bonds: bonds)),
+    ties: append(given.ties, Tie(first: first, next: next, bonds: orderFlags)),
     after: after,
     before: before
   }
 }
 
 /// Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
-fn order(given: Work, first: End, next: End, bonds: set<Bond>): Work {
-  if bonds == {} { return given }
-  let work = given with { orderings: append(given.orderings, Ordering(first: first, next: next, bonds: bonds)) }
+fn order(given: Work, first: End, next: End, orderFlags: set<Bond>): Work {
+  if orderFlags == {} { return given }
+  let work = given with { orderings: append(given.orderings, Ordering(first: first, next: next, bonds: orderFlags)) }
   let b = subject(work, next)
   if b.resource == None or not work.resources[b.resource ?? 0].migratable { return work }
   let a = subject(work, first)
@@ -229,8 +229,8 @@ fn order(given: Work, first: End, next: End, bonds: set<Bond>): Work {
 }
 
 /// Orders `task` of resource `r` before task `next` of resource `s`.
-fn orderTasks(work: Work, r: int, task: Task, s: int, next: Task, bonds: set<Bond>): Work =
-  order(work, Any(r, plain(task)), Any(s, plain(next)), bonds)
+fn orderTasks(work: Work, r: int, task: Task, s: int, next: Task, orderFlags: set<Bond>): Work =
+  order(work, Any(r, plain(task)), Any(s, plain(next)), orderFlags)
 
 /// The resource and task at one end of an ordering.
 type Subject = { resource: int?, task: Task }
@@ -250,19 +250,19 @@ fn above(work: Work, r: int, s: int): bool = match work.resources[r].parent {
 fn withMigrations(work: Work, r: int, task: Task, s: int, next: Task): Work {
   let firstMigrates = work.resources[r].migratable
 
-  let startStopBonds: set<Bond> = if firstMigrates then { After, Unmigrated } else { After }
+  let startStopFlags: set<Bond> = if firstMigrates then { After, Unmigrated } else { After }
   if task == Start and next == Start {
     let both = if firstMigrates then orderTasks(work, r, MigrateFrom, s, MigrateTo, { After }) else work
-    return orderTasks(both, r, Start, s, MigrateTo, startStopBonds)
+    return orderTasks(both, r, Start, s, MigrateTo, startStopFlags)
   }
   if task == Promote and next == Start {
     return orderTasks(work, r, Promote, s, MigrateTo, { After })
   }
   let partial = work.resources[s].migration != None
   if next == Stop and (task == Stop or task == Demote) {
-    let bonds: set<Bond> = if task == Stop then startStopBonds else { After }
-    let ahead = orderTasks(work, r, task, s, MigrateTo, bonds)
-    return if partial then orderTasks(ahead, r, task, s, MigrateFrom, bonds) else ahead
+    let orderFlags: set<Bond> = if task == Stop then startStopFlags else { After }
+    let ahead = orderTasks(work, r, task, s, MigrateTo, orderFlags)
+    return if partial then orderTasks(ahead, r, task, s, MigrateFrom, orderFlags) else ahead
   }
   return work
 }

@@ -13,7 +13,7 @@ use policy/actions/unfencing: unfenced
 
 /// How a recorded digest compares with the digest of the current parameters.
 type Match = Missing | Equal | Other
-/// The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`open`), which omits private
+/// The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`secure`), which omits private
 /// parameters.
 type Digests = { all: Match, restart: Match, open: Match }
 
@@ -91,7 +91,7 @@ fn cleaned(given: Work, r: int, h: int): Work {
 }
 
 /// Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
-/// parameters are handled by `adapted`.
+/// parameters are handled by `handleParameterChange`.
 fn withOutcome(given: Work, r: int, h: int, o: Outcome): Work {
   let resource = given.resources[r]
   let repeats = o.interval > 0
@@ -160,11 +160,11 @@ fn reloaded(given: Work, r: int, h: int): Work {
   if not resource.managed or resource.failed { return given }
   if resource.starting { return act(given, r, plain(Stop), Some(h), false).work }
   let made = act(given, r, plain(Reload), Some(h), false)
-  let bonds: set<Bond> = { After, Cancels }
+  let orderFlags: set<Bond> = { After, Cancels }
   return order(
-    order(because(made, Redefined), Done(made.action), Any(r, plain(Stop)), bonds),
+    order(because(made, Redefined), Done(made.action), Any(r, plain(Stop)), orderFlags),
     Done(made.action),
     Any(r, plain(Demote)),
-    bonds
+    orderFlags
   )
 }

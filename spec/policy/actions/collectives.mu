@@ -1,6 +1,6 @@
-/// Schedules the actions of all resources after assignment. Primitives get theirs from moves.mu. Groups, clones and bundles get
-/// the pseudo-actions by which Pacemaker orders them as a whole: start, running, stop, stopped, and the same for promote and
-/// demote.
+/// Schedules the actions of all resources after assignment. Primitives get theirs from actions/primitives.mu. Groups, clones and
+/// bundles get the pseudo-actions by which Pacemaker orders them as a whole: start, running, stop, stopped, and the same for
+/// promote and demote.
 
 use policy/actions/actions: event
 use policy/actions/primitives: withMoves

@@ -15,11 +15,11 @@ fn withFencing(inout work: Work) {
   var dcAction: int? = None
   let managed = anyManaged(work)
   for h in indices(work.hosts) {
-    let host = work.hosts[h]
+    let node = work.hosts[h]
     let isDc = work.cib.coordinator == Some(h)
-    if host.reach == Guest {
-      if host.renewed and managed and mayFence(work, h) { work := withGuest(work, h) }
-    } else if host.unclean and managed and mayFence(work, h) {
+    if node.reach == Guest {
+      if node.renewed and managed and mayFence(work, h) { work := withGuest(work, h) }
+    } else if node.unclean and managed and mayFence(work, h) {
       let made = fence(work, h)
       work := around(made.work, made.action, h)
       work := beforeReconnecting(work, made.action, h)
@@ -32,7 +32,7 @@ fn withFencing(inout work: Work) {
         }
         fencing := append(fencing, made.action)
       }
-    } else if host.online and host.shutdown and host.reach == Member {
+    } else if node.online and node.shutdown and node.reach == Member {
       let a = size(work.actions)
       work := behindStops(withAction(work, None, plain(Shutdown), Some(h), false), a, h)
       if isDc { dcAction := Some(a) } else { shutdowns := append(shutdowns, a) }
@@ -78,8 +78,8 @@ fn withGuest(given: Work, h: int): Work {
   work.actions[made.action].key.moment := if latest(given, c, Start, None) == None then "off" else "reboot"
   match stop {
     Some(a) => {
-      let host = work.actions[a].host ?? 0
-      let first = if work.actions[a].pseudo then fence(work, host) else Made(work: work, action: a)
+      let node = work.actions[a].host ?? 0
+      let first = if work.actions[a].pseudo then fence(work, node) else Made(work: work, action: a)
       work := tie(first.work, first.action, made.action, { Implies, Blocks })
     }
     None => {

@@ -117,10 +117,10 @@ fn does(work: Work, a: int, task: Task): bool {
       }
 }
 
-/// Makes the notification pseudo-actions of a clone's `event` required or unrunnable if the event is.
-fn asEvent(given: Work, clone: int, event: Task, about: Task, moment: text): Work {
+/// Makes the notification pseudo-actions of a clone's `trigger` required or unrunnable if that action is.
+fn asEvent(given: Work, clone: int, trigger: Task, about: Task, moment: text): Work {
   var work = given
-  if latest(given, clone, event, None) is Some(e) {
+  if latest(given, clone, trigger, None) is Some(e) {
     for m in [moment, if moment == "pre" then "confirmed-pre" else "confirmed-post"] {
       if find(given, clone, notice(about, m)) is Some(a) {
         if not work.actions[e].optional { work.actions[a].optional := false }

@@ -38,7 +38,7 @@ fn withMoves(inout work: Work, r: int) {
     Some(m) where migrates
       and size(resource.active) == 2
       and currentNode == Some(m.source)
-      and resource.place == Some(m.target) => ignore "the migration goes on"
+      and resource.place == Some(m.target) => ignore "the partial migration continues"
     Some(_) => {
       restarts := true
       migrates := false
@@ -66,8 +66,8 @@ fn withMoves(inout work: Work, r: int) {
       restarts := restarts or not work.actions[made.action].optional
     }
   }
-  let again = not moves and resource.failed and not resource.stops and resource.next == promoted
-  restarted(work, r, restarts, again, spared)
+  let promotesAgain = not moves and resource.failed and not resource.stops and resource.next == promoted
+  restarted(work, r, restarts, promotesAgain, spared)
   work := changed(work, r)
   withRecurring(work, r)
   work := if migrates then migrate(work, r, currentNode ?? 0) else work
@@ -173,21 +173,21 @@ fn demote(inout work: Work, r: int, optional: bool, spared: int?) {
 
 /// Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
 fn promote(given: Work, r: int, optional: bool): Work {
-  let place = given.resources[r].place
-  let starts = if place == None then [] else those(given, r, plain(Start), place)
+  let assignedNode = given.resources[r].place
+  let starts = if assignedNode == None then [] else those(given, r, plain(Start), assignedNode)
   if forall a in starts: given.actions[a].runnable {
-    return act(given, r, plain(Promote), place, optional).work
+    return act(given, r, plain(Promote), assignedNode, optional).work
   }
   var work = given
-  for a in those(work, r, plain(Promote), place) { work.actions[a].runnable := false }
+  for a in those(work, r, plain(Promote), assignedNode) { work.actions[a].runnable := false }
   return work
 }
 
 /// Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
 fn migrate(given: Work, r: int, from: int): Work {
-  let place = given.resources[r].place
+  let assignedNode = given.resources[r].place
   let partial = given.resources[r].migration != None
-  let start = act(given, r, plain(Start), place, true)
+  let start = act(given, r, plain(Start), assignedNode, true)
   let stop = act(start.work, r, plain(Stop), Some(from), true)
   var work = stop.work
   if not partial {
@@ -196,7 +196,7 @@ fn migrate(given: Work, r: int, from: int): Work {
     work.actions[migrateTo.action].migratable := true
     work.actions[migrateTo.action].needs := work.actions[start.action].needs
   }
-  let migrateFrom = act(work, r, plain(MigrateFrom), place, true)
+  let migrateFrom = act(work, r, plain(MigrateFrom), assignedNode, true)
   work := migrateFrom.work
   work.actions[migrateFrom.action].migratable := true
   work.actions[start.action].migratable := true

@@ -36,12 +36,12 @@ fn withProbes(inout work: Work) {
 fn settledOn(work: Work, r: int): set<int> {
   let clone = work.resources[r]
   if clone.sort != Clone or clone.unique { return {} }
-  var hosts: set<int> = {}
+  var nodes: set<int> = {}
   for i in clone.members {
     if work.resources[i].sort != Primitive { return {} }
-    hosts := hosts + work.resources[i].probed
+    nodes := nodes + work.resources[i].probed
   }
-  return { h for h in hosts where not clone.exclusive or get(clone.discovery, h) == Some(Exclusive) }
+  return { h for h in nodes where not clone.exclusive or get(clone.discovery, h) == Some(Exclusive) }
 }
 
 fn knownEverywhere(work: Work, r: int): bool = match work.resources[r].sort {
@@ -53,11 +53,11 @@ fn knownEverywhere(work: Work, r: int): bool = match work.resources[r].sort {
 /// Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
 /// enabled.
 fn spared(work: Work, h: int): bool {
-  let host = work.hosts[h]
+  let node = work.hosts[h]
   return
-    not isOnRing(host)
-      and (host.reach == Guest or work.options.fencing)
-      and not truth(host.attributes, "resource-discovery-enabled", true)
+    not isOnRing(node)
+      and (node.reach == Guest or work.options.fencing)
+      and not truth(node.attributes, "resource-discovery-enabled", true)
 }
 
 /// Schedules the probes of a resource and its members on one node.
@@ -172,9 +172,9 @@ fn probeOne(given: Work, r: int, h: int): Work {
   if work.actions[made.action].optional { work.actions[made.action].optional := false }
   let top = topOf(work, r)
   let toStart = if work.resources[top].sort == Clone then top else r
-  let bonds: set<Bond> =
+  let orderFlags: set<Bond> =
     if work.actions[made.action].runnable or work.resources[toStart].active != [] then { After } else { After, Blocks }
-  work := order(work, Done(made.action), Any(toStart, plain(Start)), bonds)
+  work := order(work, Done(made.action), Any(toStart, plain(Start)), orderFlags)
   if work.resources[toStart].active == [] { return work }
   for a in those(work, toStart, plain(Reload), None) {
     work := tie(work, made.action, a, { After })

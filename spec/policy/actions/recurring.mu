@@ -58,8 +58,8 @@ fn whileActive(given: Work, r: int, o: Operation, h: int): Work {
   if not fits { return if optional then ended(work, r, o, h) else work }
   let made = act(work, r, recurring(o.interval), Some(h), optional)
   work := made.work
-  let host = work.hosts[h]
-  if not work.actions[start].runnable or not host.online or host.unclean {
+  let node = work.hosts[h]
+  if not work.actions[start].runnable or not node.online or node.unclean {
     work.actions[made.action].runnable := false
   }
   if not resource.managed { return work }

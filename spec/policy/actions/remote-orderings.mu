@@ -5,8 +5,8 @@ use policy/actions/actions: order, plain, withAction
 use policy/unpack/remotes: containerOf, lost
 use policy/state: Bond, Work, current, stopped
 
-/// The state of a connection in this transition: it stays up (`Holds`), must be started first (`Comes`), must be recovered first
-/// (`Renews`), stops cleanly (`Ends`), or is unrecoverable (`Breaks`).
+/// The state of a connection in this transition: it stays up (`StaysUp`), must be started first (`MustStart`), must be recovered
+/// first (`MustRecover`), stops cleanly (`StopsCleanly`), or is unrecoverable (`Unrecoverable`).
 type Contact = Holds | Comes | Renews | Ends | Breaks
 
 /// Classifies the connection resource `r` of node `h`.
@@ -38,13 +38,12 @@ fn cutOff(work: Work, h: int): bool = match work.hosts[h].connection {
 }
 
 /// Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
-fn withContact(given: Work): Work {
-  if no host in given.hosts: host.connection != None { return given }
-  var work = given
-  for a in reverse(indices(given.actions)) {
-    let action = given.actions[a]
+fn withContact(inout work: Work) {
+  if no node in work.hosts: node.connection != None { return }
+  for a in reverse(indices(work.actions)) {
+    let action = work.actions[a]
     match action.resource {
-      Some(r) where action.task == ClearFailures and given.resources[r].connects != None => work := order(
+      Some(r) where action.task == ClearFailures and work.resources[r].connects != None => work := order(
         work,
         Done(a),
         Any(r, plain(Start)),
@@ -53,21 +52,19 @@ fn withContact(given: Work): Work {
       Some(r) where not action.pseudo => if action.host is Some(h) {
         if work.hosts[h].connection is Some(c) { work := across(work, a, r, h, c) }
       }
-      _ => ignore "nothing crosses a connection"
+      _ => ignore "the action uses no remote connection"
     }
   }
-  return work
 }
 
 /// Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
-fn withMaintenance(given: Work): Work {
-  if no host in given.hosts: host.reach != Member and host.maintenance != host.maintained {
-    return given
+fn withMaintenance(inout work: Work) {
+  if no node in work.hosts: node.reach != Member and node.maintenance != node.maintained {
+    return
   }
-  let a = size(given.actions)
-  var work = withAction(given, None, plain(Maintained), None, false)
+  let a = size(work.actions)
+  work := withAction(work, None, plain(Maintained), None, false)
   work.actions[a].pseudo := true
-  return work
 }
 
 /// Orders action `a` of resource `r` on the remote or guest node `h`.
@@ -88,12 +85,12 @@ fn across(given: Work, a: int, r: int, h: int, connection: int): Work {
 }
 
 /// Orders an action after the start of a connection or container. An unrunnable start blocks it.
-fn behind(work: Work, connection: int, a: int, bonds: set<Bond>): Work =
-  order(work, Any(connection, plain(Start)), Done(a), { OnlyOrder, Blocks } + bonds)
+fn behind(work: Work, connection: int, a: int, orderFlags: set<Bond>): Work =
+  order(work, Any(connection, plain(Start)), Done(a), { OnlyOrder, Blocks } + orderFlags)
 
 /// Orders an action before the stop of a connection.
-fn ahead(work: Work, a: int, connection: int, bonds: set<Bond>): Work =
-  order(work, Done(a), Any(connection, plain(Stop)), { OnlyOrder } + bonds)
+fn ahead(work: Work, a: int, connection: int, orderFlags: set<Bond>): Work =
+  order(work, Done(a), Any(connection, plain(Stop)), { OnlyOrder } + orderFlags)
 
 /// Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
 fn onRemote(given: Work, a: int, h: int, connection: int): Work {

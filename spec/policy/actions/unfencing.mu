@@ -28,8 +28,8 @@ fn unfence(work: Work, h: int): Made = match eventOn(work, letIn, Some(h)) {
 
 /// Requires the unfencing of a node, if it is online, clean and not shutting down.
 fn unfenced(given: Work, h: int, cause: Cause): Work {
-  let host = given.hosts[h]
-  if not given.options.unfencing or not host.online or host.unclean or host.shutdown {
+  let node = given.hosts[h]
+  if not given.options.unfencing or not node.online or node.unclean or node.shutdown {
     return given
   }
   let made = unfence(given, h)
@@ -39,16 +39,16 @@ fn unfenced(given: Work, h: int, cause: Cause): Work {
 }
 
 /// Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
-fn afterUnfencing(given: Work, r: int, a: int, bond: Bond): Work {
+fn afterUnfencing(given: Work, r: int, a: int, orderFlag: Bond): Work {
   if not given.options.unfencing or given.actions[a].host == None { return given }
   if not given.resources[r].device and not given.resources[r].needsUnfencing { return given }
   let h = given.actions[a].host ?? 0
   let made = unfence(given, h)
-  let work = tie(made.work, made.action, a, { bond })
+  let work = tie(made.work, made.action, a, { orderFlag })
   return if word(work.hosts[h].attributes, "#node-unfenced", "0") == "0" then unfenced(work, h, NeededFor(a)) else work
 }
 
-/// Orders a stop before the unfencing of its node, with the flag `Implied`.
+/// Orders a stop before the unfencing of its node, with the flag `ThenImpliesFirst`.
 fn beforeUnfencing(work: Work, r: int, stop: int, h: int): Work {
   if not work.resources[r].needsUnfencing { return work }
   let made = unfence(work, h)

@@ -1,4 +1,4 @@
-/// Applies a colocation (`Pull`) to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
+/// Applies a colocation to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
 /// an assigned instance of a promotable clone, its promotion priority. This implements "Placing Resources Relative to other
 /// Resources" in Pacemaker Explained, with roles and `interleave`.
 
@@ -54,15 +54,15 @@ fn meetOne(given: Work, dependent: int, primary: int, c: Pull): Applied {
   return Applied(work: places(given, dependent, given.resources[primary].place, c), delta: 0)
 }
 
-/// Updates the dependent's scores for a primary that is assigned to `place`. An optional colocation is skipped if it would leave
-/// no allowed node.
-fn places(given: Work, r: int, place: int?, c: Pull): Work {
-  if place == None and c.score < 0 { return given }
+/// Updates the dependent's scores for a primary that is assigned to `primaryNode`. An optional colocation is skipped if it would
+/// leave no allowed node.
+fn places(given: Work, r: int, primaryNode: int?, c: Pull): Work {
+  if primaryNode == None and c.score < 0 { return given }
   let before = given.resources[r].scores
   let after: list<int?> = [
     match before[h] {
       None => None
-      Some(s) => Some(beside(given, s, h, place, c))
+      Some(s) => Some(beside(given, s, h, primaryNode, c))
     }
     for h in indices(before)
   ]
@@ -74,7 +74,7 @@ fn places(given: Work, r: int, place: int?, c: Pull): Work {
 
 /// The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
 /// the primary has no node, the score is subtracted everywhere.
-fn beside(work: Work, score: int, h: int, place: int?, c: Pull): int = match place {
+fn beside(work: Work, score: int, h: int, primaryNode: int?, c: Pull): int = match primaryNode {
   None => plus(-c.score, score)
   Some(p) =>
     if h == p and c.attribute == "#uname" or c.attribute != "#uname" and like(work.hosts[h], work.hosts[p], c.attribute)
@@ -119,8 +119,8 @@ fn meetClone(given: Work, r: int, clone: int, c: Pull): Applied {
     }
   }
   if c.score >= infinity {
-    let near = { placeOf(given, i) for i in given.resources[clone].members where not anyBlocked(given, i) }
-    return Applied(work: onlyNear(given, r, near, c), delta: 0)
+    let primaryNodes = { placeOf(given, i) for i in given.resources[clone].members where not anyBlocked(given, i) }
+    return Applied(work: onlyNear(given, r, primaryNodes, c), delta: 0)
   }
   var all = Applied(work: given, delta: 0)
   for i in given.resources[clone].members {
@@ -147,18 +147,18 @@ fn meetBundle(given: Work, r: int, bundle: int, c: Pull): Applied {
     }
     return all
   }
-  let near = {
+  let primaryNodes = {
     given.resources[i].place
     for i in containers(given, bundle)
     where not given.resources[i].blocked
       and (c.primaryRole != promoted or given.resources[actor(given, i)].next == promoted)
   }
-  return Applied(work: onlyNear(given, r, near, c), delta: 0)
+  return Applied(work: onlyNear(given, r, primaryNodes, c), delta: 0)
 }
 
-/// Bans a resource from all nodes except `near`.
-fn onlyNear(work: Work, r: int, near: set<int?>, c: Pull): Work =
-  replaced(work, r, onlyOn(work.resources[r].scores, near), c.name)
+/// Bans a resource from all nodes except `primaryNodes`.
+fn onlyNear(work: Work, r: int, primaryNodes: set<int?>, c: Pull): Work =
+  replaced(work, r, onlyOn(work.resources[r].scores, primaryNodes), c.name)
 
 /// Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
 fn interleaves(work: Work, c: Pull): bool =
@@ -188,13 +188,13 @@ fn besideRole(given: Work, r: int, clone: int, c: Pull): Work {
       ]
     }
   } else if c.dependentRole != promoted or c.primaryRole != promoted {
-    let near = { placeOf(given, i) ?? -1: scoreThere(given, i) for i in instances }
+    let primaryNodes = { placeOf(given, i) ?? -1: scoreThere(given, i) for i in instances }
     scores := [
       match scores[h] {
         None => None
         Some(s) =>
           Some(
-            match get(near, h) {
+            match get(primaryNodes, h) {
               Some(theirs) => plus(s, theirs)
               None => -infinity
             }

@@ -96,12 +96,12 @@ fn assignPrimitive(inout work: Work, r: int, preferred: int?, stopIfUnassigned: 
 }
 
 /// Records the current scores of a resource and its members for display.
-fn showing(given: Work, r: int, sort: Sort): Work {
+fn showing(given: Work, r: int, variant: Sort): Work {
   if given.resources[r].removed { return given }
   var work = given with {
-    shown: append(given.shown, Shown(sort: sort, resource: r, scores: given.resources[r].scores))
+    shown: append(given.shown, Shown(sort: variant, resource: r, scores: given.resources[r].scores))
   }
-  for m in work.resources[r].members { work := showing(work, m, sort) }
+  for m in work.resources[r].members { work := showing(work, m, variant) }
   return work
 }
 
@@ -118,26 +118,26 @@ fn beside(given: Work, r: int, c: Pull): Work {
   return next
 }
 
-/// Chooses the node with the highest score; `rather` breaks ties. An available `preferred` node wins if its score is as high and
+/// Chooses the node with the highest score; `ranksBefore` breaks ties. An available `preferred` node wins if its score is as high and
 /// not negative. Otherwise the current node wins a tie at a positive score, except for instances of unique clones.
 fn best(work: Work, r: int, preferred: int?): int? {
   let resource = work.resources[r]
   let scores = resource.scores
   let currentNode = current(work, r)
-  let hosts = work.hosts
+  let nodes = work.hosts
   var bestNode = -1
   var highest = 0
   // Find the highest score first, so that only the nodes that have it need to be compared.
   var topScore = -infinity
   for h in indices(scores) {
-    if scores[h] ?? topScore > topScore and available(hosts[h]) {
+    if scores[h] ?? topScore > topScore and available(nodes[h]) {
       topScore := scores[h] ?? topScore
     }
   }
   for h in indices(scores) {
     let nodeScore = scores[h]
     if nodeScore != None and (topScore == -infinity or nodeScore == Some(topScore)) {
-      let score = if available(hosts[h]) then nodeScore ?? 0 else -infinity
+      let score = if available(nodes[h]) then nodeScore ?? 0 else -infinity
       if bestNode < 0 or score > highest or score == highest and rather(work, h, bestNode, currentNode) {
         bestNode := h
         highest := score
@@ -305,14 +305,14 @@ fn home(work: Work, r: int, i: int, evenShare: int): int? = match current(work, 
 fn assignInstance(inout work: Work, r: int, i: int, preferred: int?, maxPerNode: int) {
   let parent = work.resources[r]
   let instance = work.resources[i]
-  let hosts = work.hosts
+  let nodes = work.hosts
   for m in [i] + instance.members {
     let scores = work.resources[m].scores
     work.resources[m].scores := [
       if scores[h] != None
         and instance.scores[h] != None
         and (
-          instance.removed or parent.counts[h] >= maxPerNode or parent.scores[h] ?? -1 < 0 or not available(hosts[h])
+          instance.removed or parent.counts[h] >= maxPerNode or parent.scores[h] ?? -1 < 0 or not available(nodes[h])
         )
         then Some(-infinity)
       else scores[h]

@@ -7,19 +7,19 @@ use policy/state: Host, Work, available, nextOf, placeOf, roleOf, stopped, unkno
 
 /// Assigns a primitive, or all primitives of a resource, to a node. Unless `forced`, the node must be available (or a guest) and
 /// have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
-fn put(inout work: Work, r: int, host: int?, forced: bool, stopIfUnassigned: bool) {
+fn put(inout work: Work, r: int, node: int?, forced: bool, stopIfUnassigned: bool) {
   if work.resources[r].members != [] {
-    for m in work.resources[r].members { put(work, m, host, forced, stopIfUnassigned) }
+    for m in work.resources[r].members { put(work, m, node, forced, stopIfUnassigned) }
     return
   }
-  let fits = match host {
+  let fits = match node {
     Some(h) =>
       forced or (available(work.hosts[h]) or work.hosts[h].reach == Guest) and work.resources[r].scores[h] ?? -1 >= 0
     None => true
   }
   taken(work, r)
   work.resources[r].assigned := true
-  work := match host {
+  work := match node {
     Some(h) where fits => loaded(work, r, h)
     _ => if stopIfUnassigned then ending(work, r) else work
   }
@@ -87,8 +87,8 @@ fn activeOn(work: Work, r: int): set<int> {
 fn compatible(work: Work, r: int, clone: int, role: int, useCurrent: bool): int? {
   // For comparison with a bundle's containers, a bundle node stands for the node that runs its container.
   let isBundle = work.resources[clone].sort == Bundle
-  let place = if isBundle then seat(work, wholePlace(work, r, useCurrent)) else wholePlace(work, r, useCurrent)
-  if place != None { return instanceAt(work, clone, place ?? 0, role, useCurrent) }
+  let sharedNode = if isBundle then seat(work, wholePlace(work, r, useCurrent)) else wholePlace(work, r, useCurrent)
+  if sharedNode != None { return instanceAt(work, clone, sharedNode ?? 0, role, useCurrent) }
   let scores = work.resources[r].scores
   var found: int? = None
   for h in ranked(work, scores) {

@@ -6,14 +6,14 @@ use policy/state: Reason, Work
 
 /// Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
 /// assigned node.
-fn prefer(inout work: Work, r: int, host: int?, amount: int, because: text) {
-  preferAll(work, r, host, amount, because)
-  if host == None and amount <= -infinity { work.resources[r].place := None }
+fn prefer(inout work: Work, r: int, node: int?, amount: int, because: text) {
+  preferAll(work, r, node, amount, because)
+  if node == None and amount <= -infinity { work.resources[r].place := None }
 }
 
-fn preferAll(inout work: Work, r: int, host: int?, amount: int, because: text) {
-  for m in work.resources[r].members { preferAll(work, m, host, amount, because) }
-  for h in if host == None then indices(work.hosts) else [host ?? 0] {
+fn preferAll(inout work: Work, r: int, node: int?, amount: int, because: text) {
+  for m in work.resources[r].members { preferAll(work, m, node, amount, because) }
+  for h in if node == None then indices(work.hosts) else [node ?? 0] {
     preferOne(work, r, h, amount, because)
   }
 }
@@ -22,10 +22,10 @@ fn preferAll(inout work: Work, r: int, host: int?, amount: int, because: text) {
 /// or a cluster node that is offline or shutting down.
 fn preferOne(inout work: Work, r: int, h: int, amount: int, because: text) {
   let before = work.resources[r].scores[h]
-  let host = work.hosts[h]
+  let node = work.hosts[h]
   let usual =
-    if host.closed then -infinity
-    else if host.reach != Member or host.online and not host.shutdown then 0
+    if node.closed then -infinity
+    else if node.reach != Member or node.online and not node.shutdown then 0
     else -infinity
   let after = plus(before ?? usual, amount)
   if before != Some(after) { work.resources[r].scores[h] := Some(after) }
@@ -49,8 +49,8 @@ fn replaced(given: Work, r: int, scores: list<int?>, because: text): Work {
 /// All logged contributions to a resource's scores, in order.
 fn reasonsOf(work: Work, r: int): list<Reason> {
   var all: list<Reason> = []
-  for shift in work.shifts {
-    match shift {
+  for change in work.shifts {
+    match change {
       OnOne(reason) where reason.resource == r => all := append(all, reason)
       OnAll(owner, old, scores, because) where owner == r => all :=
         all
@@ -59,7 +59,7 @@ fn reasonsOf(work: Work, r: int): list<Reason> {
             for h in indices(old)
             where old[h] != scores[h]
           ]
-      _ => ignore "it is about another one"
+      _ => ignore "the change concerns another resource"
     }
   }
   return all

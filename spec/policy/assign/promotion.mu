@@ -84,11 +84,11 @@ fn withRoles(inout work: Work, clone: int) {
   var count = 0
   for i in work.resources[clone].members {
     let resource = work.resources[i]
-    let place = placeOf(work, i)
-    work.chosen := append(work.chosen, Chosen(resource: i, host: place, score: resource.promotion))
+    let assignedNode = placeOf(work, i)
+    work.chosen := append(work.chosen, Chosen(resource: i, host: assignedNode, score: resource.promotion))
     let eligible = resource.promotion >= 0 and (count < promotions(work, clone) or not work.resources[clone].managed)
     let frozen = resource.role < promoted and not work.options.quorate and work.options.policy == Freeze
-    let h = place ?? 0
+    let h = assignedNode ?? 0
     if eligible and promotable(work, clone, i) and not frozen {
       work.resources[clone].counts[h] := work.resources[clone].counts[h] + 1
       promote(work, i)
@@ -102,9 +102,9 @@ fn withRoles(inout work: Work, clone: int) {
 /// Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
 fn promotable(work: Work, clone: int, r: int): bool {
   let resource = work.resources[r]
-  let fine = forall m in resource.members: promotable(work, clone, m)
+  let membersMayPromote = forall m in resource.members: promotable(work, clone, m)
   return
-    fine
+    membersMayPromote
       and match placeOf(work, r) {
         None => false
         Some(h) =>
@@ -149,9 +149,9 @@ fn asUnpromoted(inout work: Work, r: int) {
 /// by its colocations.
 fn withPriority(given: Work, clone: int, i: int): Work {
   var work = if roleOf(given, i) == started then asUnpromoted(given, i) else given
-  let place = placeOf(work, i)
-  if place == None { return work }
-  let h = place ?? 0
+  let assignedNode = placeOf(work, i)
+  if assignedNode == None { return work }
+  let h = assignedNode ?? 0
   let next = nextOf(work, i)
   if next == unknown or next == started { work.resources[i].priority := wish(work, i, h) ?? -1 }
   if next == unpromoted or next == stopped { work.resources[i].priority := -infinity }

@@ -15,7 +15,7 @@ fn stays(work: Work, i: int): int? = match current(work, i) {
 fn didFail(work: Work, r: int): bool =
   work.resources[r].failed or exists m in work.resources[r].members: didFail(work, m)
 
-/// Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `standing`
+/// Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `instanceSortKey`
 /// decide.
 fn byInstance(work: Work, instances: list<int>): list<int> =
   [
@@ -61,7 +61,7 @@ fn wanted(work: Work, r: int, h: int): int {
   return scores[h] ?? 0
 }
 
-/// Sorts the top-level resources by priority, then by `need`.
+/// Sorts the top-level resources by priority, then by `resourceSortKey`.
 fn byNeed(given: Work): list<int> {
   let nodes = ranked(given, [Some(0) for h in given.hosts])
   return [r for r in given.top by -given.resources[r].priority, need(given, r, nodes)]

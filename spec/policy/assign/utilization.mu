@@ -9,7 +9,7 @@ use policy/unpack/resources: colocated
 use policy/scores: infinity
 use policy/state: Pull, Work, available, unknown
 
-/// If no node can hold the resource with all that are colocated with it, `host` is the node with the most free capacity.
+/// If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity.
 type Room = { work: Work, host: int? }
 
 /// Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only

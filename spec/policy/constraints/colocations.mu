@@ -1,6 +1,6 @@
-/// Records colocations (`Pull`s), finds those that apply to a resource, and adds the preferences of dependents to the scores of
+/// Records colocations, finds those that apply to a resource, and adds the preferences of dependents to the scores of
 /// their primary. This implements the colocation attributes `influence` and `node-attribute` and the meta-attribute `critical`.
-/// together.mu handles the other direction, from primary to dependent.
+/// assign/apply-colocation.mu handles the other direction, from primary to dependent.
 
 use policy/actions/actions: orderTasks
 use policy/cib: Colocation, Sort
@@ -11,26 +11,21 @@ use policy/scores: factor, infinity, plus, share
 use policy/state: Host, Pull, Resource, Task, Work, available, promoted, topOf, unknown, unpromoted
 
 /// Adds a configured colocation. Its influence defaults to the dependent's `critical`.
-fn withColocation(given: Work, c: Colocation): Work =
-  pulled(
-    given,
-    Pull(
-      name: c.name,
-      dependent: c.dependent.resource,
-      dependentRole: roleFor(c.dependent.role),
-      primary: c.primary.resource,
-      primaryRole: roleFor(c.primary.role),
-      score: c.score,
-      attribute: c.attribute,
-      explicit: true,
-      influence: c.influence ?? given.resources[c.dependent.resource].critical
-    )
-  )
+fn withColocation(inout work: Work, c: Colocation) {
+  let colocation = together(c.name, c.dependent.resource, c.primary.resource) with {
+    dependentRole: roleFor(c.dependent.role),
+    primaryRole: roleFor(c.primary.role),
+    score: c.score,
+    attribute: c.attribute,
+    influence: c.influence ?? work.resources[c.dependent.resource].critical
+  }
+  pulled(work, colocation)
+}
 
-/// A mandatory colocation that the scheduler itself creates, for any role. `why` serves as its ID.
-fn together(why: text, dependent: int, primary: int): Pull =
+/// A mandatory colocation on one node, for any role. For an implicit colocation, `name` is the reason that is shown to users.
+fn together(name: text, dependent: int, primary: int): Pull =
   Pull(
-    name: why,
+    name: name,
     dependent: dependent,
     dependentRole: unknown,
     primary: primary,
@@ -60,10 +55,10 @@ fn pulled(inout work: Work, c: Pull) {
 fn apart(inout work: Work, first: int, firstRole: int, next: int, nextRole: int) {
   let leaves: list<Task> =
     if firstRole == promoted then [Demote] else if firstRole == unpromoted then [Stop, Promote] else [Stop]
-  let comes: list<Task> =
+  let enters: list<Task> =
     if nextRole == promoted then [Promote] else if nextRole == unpromoted then [Start, Demote] else [Start]
   for a in leaves {
-    for b in comes { work := orderTasks(work, first, a, next, b, { SameNodeRequired }) }
+    for b in enters { work := orderTasks(work, first, a, next, b, { SameNodeRequired }) }
   }
 }
 
@@ -180,15 +175,16 @@ fn influences(work: Work, c: Pull, primary: int): bool {
 
 // ---------------------------------------------------------------- propagation of scores
 
-/// Options for `spread`. `upwards` follows colocations from dependent to primary, rather than the reverse. `active` discards a
-/// contribution that would leave no allowed node. `gentle` never turns a non-negative score into a negative one.
+/// Options for `propagatedScores`. `towardsPrimary` follows colocations from dependent to primary, rather than the reverse.
+/// `keepsAllowedNode` discards a contribution that would leave no allowed node. `nonNegative` never turns a non-negative score into
+/// a negative one.
 type Spread = { upwards: bool, active: bool, gentle: bool }
 
 /// Whether some available node has a non-negative score.
 fn anyLeft(work: Work, scores: list<int?>): bool =
   exists h in indices(scores): available(work.hosts[h]) and scores[h] ?? -1 >= 0
 
-/// Marks a positive score that a `gentle` propagation would have made negative. It becomes 1 at the end.
+/// Marks a positive score that a `nonNegative` propagation would have made negative. It becomes 1 at the end.
 const spoilt: int = -100_000_000
 
 /// Adds the node scores of `source`, multiplied by `weight`, to `scores`, and recurses through the colocations of `source`. Each
@@ -230,15 +226,15 @@ fn spread(
   return if not mode.gentle then result else [if s == Some(spoilt) then Some(1) else s for s in result]
 }
 
-/// One step of `spread`: adds to each node the best score of `source` among the nodes that match it in the colocation's
+/// One step of `propagatedScores`: adds to each node the best score of `source` among the nodes that match it in the colocation's
 /// attribute.
-fn added(work: Work, source: int, scores: list<int?>, c: Pull, weight: float32, gentle: bool): list<int?> {
+fn added(work: Work, source: int, scores: list<int?>, c: Pull, weight: float32, nonNegative: bool): list<int?> {
   let sourceScores = scoresFor(work, source, c)
   return [
     match scores[h] {
       Some(own) where own != spoilt =>
         Some(
-          withWish(work, own, bestLike(work, sourceScores, c.attribute, seat(work, Some(h)) ?? h), c, weight, gentle)
+          withWish(work, own, bestLike(work, sourceScores, c.attribute, seat(work, Some(h)) ?? h), c, weight, nonNegative)
         )
       other => other
     }
@@ -248,7 +244,7 @@ fn added(work: Work, source: int, scores: list<int?>, c: Pull, weight: float32, 
 
 /// Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if it exceeds the
 /// primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
-fn withWish(work: Work, own: int, sourceScore: int, c: Pull, weight: float32, gentle: bool): int {
+fn withWish(work: Work, own: int, sourceScore: int, c: Pull, weight: float32, nonNegative: bool): int {
   let ignored =
     weight < 0.0
       and sourceScore < 0
@@ -259,7 +255,7 @@ fn withWish(work: Work, own: int, sourceScore: int, c: Pull, weight: float32, ge
       )
   if sourceScore == 0 or ignored { return own }
   let after = plus(share(sourceScore, weight), own)
-  return if not gentle or after >= 0 or own < 0 then after else if own > 0 then spoilt else own
+  return if not nonNegative or after >= 0 or own < 0 then after else if own > 0 then spoilt else own
 }
 
 /// The scores that `r` contributes. A later group member that is the dependent of an explicit colocation also has the group's

@@ -41,8 +41,8 @@ fn onNodeOf(given: Work, r: int, connection: int): Work {
 }
 
 /// Orders and colocates a resource with its container.
-fn beside(inout work: Work, r: int, container: int, strength: int) {
+fn beside(inout work: Work, r: int, container: int, colocationScore: int) {
   work := orderTasks(work, container, Start, r, Start, { Implies, Blocks })
   work := orderTasks(work, r, Stop, container, Stop, { Implied })
-  pulled(work, together("it runs inside", r, container) with { score: strength })
+  pulled(work, together("it runs inside", r, container) with { score: colocationScore })
 }

@@ -84,24 +84,24 @@ fn ofGroup(inout work: Work, r: int) {
 fn withMember(inout work: Work, r: int, m: int, previous: int?, promotable: bool) {
   let isOrdered = ordered(work, r)
   let leads = isOrdered and previous == None
-  let down: set<Bond> = if leads then { After, ShowsFirst } else { ShowsFirst }
-  let isDown: set<Bond> = if leads then { Implies } else { ShowsNext }
-  let isUp: set<Bond> = { Blocks, Implies, ShowsNext }
-  let loose: set<Bond> = { Implies, Blocks, ShowsFirst }
+  let stopFlags: set<Bond> = if leads then { After, ShowsFirst } else { ShowsFirst }
+  let stoppedFlags: set<Bond> = if leads then { Implies } else { ShowsNext }
+  let startedFlags: set<Bond> = { Blocks, Implies, ShowsNext }
+  let unorderedFlags: set<Bond> = { Implies, Blocks, ShowsFirst }
   if previous != None and colocated(work, r) { pulled(work, withNext(work, m, previous ?? m)) }
   if promotable {
-    work := orderTasks(work, r, Demote, m, Demote, down)
-    work := orderTasks(work, m, Demote, r, Demoted, isDown)
-    work := orderTasks(work, m, Promote, r, Promoted, isUp)
+    work := orderTasks(work, r, Demote, m, Demote, stopFlags)
+    work := orderTasks(work, m, Demote, r, Demoted, stoppedFlags)
+    work := orderTasks(work, m, Promote, r, Promoted, startedFlags)
     work := orderTasks(work, r, Promote, m, Promote, { ShowsFirst })
   }
-  work := orderTasks(work, r, Stop, m, Stop, down)
-  work := orderTasks(work, m, Stop, r, Stopped, isDown)
+  work := orderTasks(work, r, Stop, m, Stop, stopFlags)
+  work := orderTasks(work, m, Stop, r, Stopped, stoppedFlags)
   work := orderTasks(work, r, Start, m, Start, { ShowsFirst })
-  work := orderTasks(work, m, Start, r, Running, isUp)
+  work := orderTasks(work, m, Start, r, Running, startedFlags)
   if not isOrdered {
-    work := orderTasks(work, r, Start, m, Start, loose)
-    work := if promotable then orderTasks(work, r, Promote, m, Promote, loose) else work
+    work := orderTasks(work, r, Start, m, Start, unorderedFlags)
+    work := if promotable then orderTasks(work, r, Promote, m, Promote, unorderedFlags) else work
     return
   }
   work := match previous {

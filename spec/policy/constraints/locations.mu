@@ -8,7 +8,7 @@ use policy/unpack/resources: colocated
 use policy/state: Discovery, Resource, Spot, Work, promoted, stopped, unknown
 use policy/values: holdsOn
 
-/// Evaluates a location constraint on every node, and records it as a `Spot`. `withLocations` applies the scores later.
+/// Evaluates a location constraint on every node, and records it as a `LocationScores`. `applyLocations` applies the scores later.
 fn withLocation(inout work: Work, l: Location) {
   let scores: list<int?> = [
     if holdsOn(l.rule, h.attributes)
@@ -22,7 +22,7 @@ fn withLocation(inout work: Work, l: Location) {
     else None
     for h in work.hosts
   ]
-  let spot = Spot(
+  let location = Spot(
     name: l.name,
     resource: l.resource,
     // A constraint for the Started or Unpromoted role applies to every role.
@@ -30,9 +30,9 @@ fn withLocation(inout work: Work, l: Location) {
     scores: scores,
     discovery: if l.discovery == "never" then Never else if l.discovery == "exclusive" then Exclusive else Always
   )
-  if spot.discovery == Exclusive { work.resources[l.resource].exclusive := true }
-  work.locations := append(work.locations, spot)
-  work.resources[l.resource].locations := append(work.resources[l.resource].locations, spot)
+  if location.discovery == Exclusive { work.resources[l.resource].exclusive := true }
+  work.locations := append(work.locations, location)
+  work.resources[l.resource].locations := append(work.resources[l.resource].locations, location)
 }
 
 /// Applies all location constraints, in reverse order of creation.
@@ -108,19 +108,19 @@ fn speaks(given: Work, r: int, l: Spot, addScores: bool): Work {
   if l.role != unknown and l.role != given.resources[r].next { return given }
   var work = given
   let resource = given.resources[r]
-  let hosts = [h for h in indices(l.scores) where l.scores[h] != None]
+  let nodes = [h for h in indices(l.scores) where l.scores[h] != None]
   // Allow all new nodes in one write, because this runs for every instance of a large clone.
-  if exists h in hosts: resource.scores[h] == None {
+  if exists h in nodes: resource.scores[h] == None {
     work.resources[r].scores := [
       if resource.scores[h] == None and l.scores[h] != None then Some(0) else resource.scores[h]
       for h in indices(l.scores)
     ]
   }
-  for h in hosts {
+  for h in nodes {
     if addScores and l.scores[h] != Some(0) { preferOne(work, r, h, l.scores[h] ?? 0, l.name) }
   }
   if l.discovery == Always { return work }
-  let raised = { h: l.discovery for h in hosts where rank(l.discovery) > rank(get(resource.discovery, h) ?? Always) }
+  let raised = { h: l.discovery for h in nodes where rank(l.discovery) > rank(get(resource.discovery, h) ?? Always) }
   if raised == {} { return work }
   if l.discovery == Exclusive { work.resources[r].exclusive := true }
   work.resources[r].discovery := resource.discovery + raised

@@ -1,4 +1,4 @@
-/// Turns ordering constraints into orderings with flags (`Bond`s). This implements "Specifying the Order in which Resources
+/// Turns ordering constraints into orderings with `OrderingFlag`s. This implements "Specifying the Order in which Resources
 /// Should Start/Stop" in Pacemaker Explained: `kind`, `symmetrical`, `require-all` and the clone option clone-min.
 
 use policy/actions/actions: eventOn, order, orderTasks, plain, withAction
@@ -25,13 +25,13 @@ fn inverse(task: Task): Task = match task {
 fn withOrder(given: Work, o: Order): Work {
   let first = taskOf(o.firstTask)
   let next = taskOf(o.nextTask)
-  let least = leastOf(given, o)
+  let minRunnable = leastOf(given, o)
   let up =
-    if least == 0 then orderTasks(given, o.first, first, o.next, next, forwards(o))
+    if minRunnable == 0 then orderTasks(given, o.first, first, o.next, next, forwards(o))
     else enough(
       given,
       plain(Enough) with { moment: o.name },
-      least,
+      minRunnable,
       [Any(i, plain(first)) for i in given.resources[o.first].members],
       Any(o.next, plain(next)),
       forwards(o)
@@ -65,11 +65,11 @@ fn oneOfSet(
   r: int,
   task: Task,
   next: End,
-  bonds: set<Bond>
+  orderFlags: set<Bond>
 ): Work = match name {
-  Some(named) where rises(task) and bonds != {} =>
-    enough(work, plain(OneOfSet) with { moment: named }, 1, [Any(r, plain(task))], next, bonds)
-  _ => if neighbours then order(work, Any(r, plain(task)), next, bonds) else work
+  Some(named) where rises(task) and orderFlags != {} =>
+    enough(work, plain(OneOfSet) with { moment: named }, 1, [Any(r, plain(task))], next, orderFlags)
+  _ => if neighbours then order(work, Any(r, plain(task)), next, orderFlags) else work
 }
 
 fn rises(task: Task): bool = task == Start or task == Promote
@@ -97,11 +97,11 @@ fn leastOf(work: Work, o: Order): int {
   return score(resource.meta, "clone-min", if o.requireAll then 0 else 1)
 }
 
-/// Orders `next` after a pseudo-action that is runnable if at least `least` of `firsts` are.
-fn enough(given: Work, key: Key, least: int, firsts: list<End>, next: End, bonds: set<Bond>): Work {
+/// Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are.
+fn enough(given: Work, key: Key, minRunnable: int, firsts: list<End>, next: End, orderFlags: set<Bond>): Work {
   let a = eventOn(given, key, None) ?? size(given.actions)
   var work = if a < size(given.actions) then given else withAction(given, None, key, None, true)
-  work.actions[a] := work.actions[a] with { pseudo: true, least: least }
+  work.actions[a] := work.actions[a] with { pseudo: true, least: minRunnable }
   for first in firsts { work := order(work, first, Done(a), { Counts, ShowsNext }) }
-  return order(work, Done(a), next, bonds + { Blocks })
+  return order(work, Done(a), next, orderFlags + { Blocks })
 }

@@ -55,24 +55,22 @@ fn waitingIn(work: Work): list<Ticket> = [o.waiter for o in oppositesIn(work.cib
 
 /// Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
 /// deadline, so it never causes fencing or a freeze.
-fn withUnowned(given: Work): Work {
-  var work = given
-  for t in [u for u in excludedIn(given.cib) where u.role != promoted or u.loss == "stop"] {
+fn withUnowned(inout work: Work) {
+  for t in [u for u in excludedIn(work.cib) where u.role != promoted or u.loss == "stop"] {
     for r in leavesOf(
-      given,
-      subjectsOf(given, t)
+      work,
+      subjectsOf(work, t)
     ) { prefer(work, r, None, -infinity, "it depends on not owning a ticket that is granted") }
   }
-  for t in [w for w in waitingIn(given) where w.role != promoted] {
+  for t in [w for w in waitingIn(work) where w.role != promoted] {
     for r in [
       i
-      for i in leavesOf(given, subjectsOf(given, t))
-      where given.resources[i].active == []
+      for i in leavesOf(work, subjectsOf(work, t))
+      where work.resources[i].active == []
     ] {
       prefer(work, r, None, -infinity, "a resource with the opposite ticket constraint is active")
     }
   }
-  return work
 }
 
 /// Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.

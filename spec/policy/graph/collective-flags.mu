@@ -6,7 +6,7 @@ use policy/unpack/replicas: cloneIn, containers
 use policy/state: Task, Work
 
 type Flags = { optional: bool, runnable: bool, migratable: bool }
-/// Effective flags, with the working set, because computing them may update the pseudo-action.
+/// Effective flags, with the scheduler state, because computing them may update the pseudo-action.
 type Seen = { work: Work, flags: Flags }
 
 /// The task whose completion a pseudo-action marks, such as `Start` for `Running`.
@@ -28,25 +28,25 @@ fn raw(work: Work, a: int): Flags {
 }
 
 /// The effective flags of an action, on one node or, with None, on any.
-fn flagsOf(work: Work, a: int, host: int?): Seen = match work.actions[a].resource {
+fn flagsOf(work: Work, a: int, node: int?): Seen = match work.actions[a].resource {
   None => Seen(work: work, flags: raw(work, a))
   Some(r) => match work.resources[r].sort {
     Primitive => Seen(work: work, flags: raw(work, a))
-    Group => ofGroup(work, a, r, host)
-    Clone => ofClone(work, a, work.resources[r].members, host)
-    Bundle => ofClone(work, a, doers(work, a, r), host)
+    Group => ofGroup(work, a, r, node)
+    Clone => ofClone(work, a, work.resources[r].members, node)
+    Bundle => ofClone(work, a, doers(work, a, r), node)
   }
 }
 
 /// A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
 /// if it marks completion and a member's action is unrunnable.
-fn ofGroup(given: Work, a: int, r: int, host: int?): Seen {
+fn ofGroup(given: Work, a: int, r: int, node: int?): Seen {
   var work = given
   let task = work.actions[a].task
   var flags = Flags(optional: true, runnable: true, migratable: false)
   for m in work.resources[r].members {
     let own = ownTask(work, m, task)
-    match latest(work, m, own, host) {
+    match latest(work, m, own, node) {
       Some(b) => {
         let action = work.actions[b]
         if not action.optional {
@@ -76,16 +76,16 @@ fn doers(work: Work, a: int, bundle: int): list<int> {
 }
 
 /// A clone's action is required if any instance's is, and runnable if any instance's is.
-fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
+fn ofClone(given: Work, a: int, members: list<int>, node: int?): Seen {
   var work = given
   let action = work.actions[a]
   let task = ownTask(work, members[0], action.key.about ?? action.task)
   var anyRunnable = false
   var optional = true
   for i in members {
-    let at = if work.resources[i].members == [] then host else None
+    let at = if work.resources[i].members == [] then node else None
     if latest(work, i, task, at) is Some(b) {
-      let effective = flagsOf(work, b, host)
+      let effective = flagsOf(work, b, node)
       work := effective.work
       if not effective.flags.optional {
         optional := false
@@ -98,20 +98,20 @@ fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
       }
     }
   }
-  if not anyRunnable and host == None and work.actions[a].runnable {
+  if not anyRunnable and node == None and work.actions[a].runnable {
     work.actions[a].runnable := false
   }
   return Seen(work: work, flags: Flags(optional: optional, runnable: anyRunnable, migratable: false))
 }
 
-/// The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.
-fn flagsFor(work: Work, a: int, host: int?): Seen {
+/// The flags of an action as an ordering sees them on `node`. A clone's action is runnable if it is runnable on any node.
+fn flagsFor(work: Work, a: int, node: int?): Seen {
   let all = flagsOf(work, a, None)
   let clone = match work.actions[a].resource {
     Some(r) => work.resources[r].sort == Clone or work.resources[r].sort == Bundle
     None => false
   }
-  if host == None or not clone { return all }
-  let here = flagsOf(all.work, a, host)
+  if node == None or not clone { return all }
+  let here = flagsOf(all.work, a, node)
   return Seen(work: here.work, flags: here.flags with { runnable: here.flags.runnable or all.flags.runnable })
 }

@@ -1,4 +1,4 @@
-/// Applies the flags (`Bond`s) of one ordering relation to its two actions, making them required, unrunnable or unmigratable.
+/// Applies the `OrderingFlag`s of one ordering relation to its two actions, making them required, unrunnable or unmigratable.
 /// This gives ordering constraints their effect (`kind` and `symmetrical`), and implements the clone option `interleave`.
 
 use policy/actions/actions: latest, plain, those, tie
@@ -12,20 +12,21 @@ use policy/state: Bond, Task, Work, promoted, roleOf, started, stopped, unknown
 /// The flags that can change an action, in the order in which they are applied.
 const binding: list<Bond> = [Implies, Restarts, Implied, ImpliedPromoted, Blocks, Migrates, Else, OneWay]
 
-/// Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see flags.mu).
-fn byBonds(inout work: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, nextFlags: Flags) {
-  let host = work.actions[next].host
-  if ImpliesThere in bonds {
+/// Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see
+/// graph/collective-flags.mu).
+fn byBonds(inout work: Work, first: int, next: int, orderFlags: set<Bond>, flags: Flags, nextFlags: Flags) {
+  let node = work.actions[next].host
+  if ImpliesThere in orderFlags {
     work := through(work, first, next, work.actions[first].host, flags, Implies)
   }
-  for bond in binding {
-    if bond in bonds { work := through(work, first, next, host, flags, bond) }
+  for orderFlag in binding {
+    if orderFlag in orderFlags { work := through(work, first, next, node, flags, orderFlag) }
   }
-  if After in bonds and interleaves(work, first, next) { pairwise(work, first, next, host, After) }
-  if Unsettled in bonds { work := through(work, first, next, host, flags, Blocks) }
+  if After in orderFlags and interleaves(work, first, next) { pairwise(work, first, next, node, After) }
+  if Unsettled in orderFlags { work := through(work, first, next, node, flags, Blocks) }
   let a = work.actions[first]
-  if ShowsNext in bonds and a.runnable and not flags.optional { show(work, next) }
-  if ShowsFirst in bonds and not nextFlags.optional { show(work, first) }
+  if ShowsNext in orderFlags and a.runnable and not flags.optional { show(work, next) }
+  if ShowsFirst in orderFlags and not nextFlags.optional { show(work, first) }
   let unstoppable =
     a.task == Stop
       and not a.runnable
@@ -34,7 +35,7 @@ fn byBonds(inout work: Work, first: int, next: int, bonds: set<Bond>, flags: Fla
         None => false
       }
   work :=
-    if unstoppable and bonds meets { Implies, Implied, Restarts } then impossible(work, next, work.actions[next].reason)
+    if unstoppable and orderFlags meets { Implies, Implied, Restarts } then impossible(work, next, work.actions[next].reason)
     else work
 }
 
@@ -45,23 +46,23 @@ fn show(inout work: Work, a: int) {
 }
 
 /// Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
-fn through(given: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond): Work {
-  let concerned = if bond == Implied then given.actions[first].resource else given.actions[next].resource
+fn through(given: Work, first: int, next: int, node: int?, flags: Flags, orderFlag: Bond): Work {
+  let concerned = if orderFlag == Implied then given.actions[first].resource else given.actions[next].resource
   return match concerned {
-    None => plainly(given, first, next, flags, bond)
+    None => plainly(given, first, next, flags, orderFlag)
     Some(r) => match given.resources[r].sort {
-      Primitive => apply(given, first, next, flags, bond)
-      Group => toMembers(apply(given, first, next, flags, bond), first, next, host, flags, bond)
-      _ => toInstances(given, first, next, host, flags, bond)
+      Primitive => apply(given, first, next, flags, orderFlag)
+      Group => toMembers(apply(given, first, next, flags, orderFlag), first, next, node, flags, orderFlag)
+      _ => toInstances(given, first, next, node, flags, orderFlag)
     }
   }
 }
 
 /// Applies one flag to an action that belongs to no resource.
-fn plainly(given: Work, first: int, next: int, flags: Flags, bond: Bond): Work {
-  if bond == Implies and not flags.optional { return require(given, next, next) }
-  if bond == Blocks and not flags.runnable { return prevent(given, next, first) }
-  return if bond == Implied and not flags.optional then prevent(given, first, next) else given
+fn plainly(given: Work, first: int, next: int, flags: Flags, orderFlag: Bond): Work {
+  if orderFlag == Implies and not flags.optional { return require(given, next, next) }
+  if orderFlag == Blocks and not flags.runnable { return prevent(given, next, first) }
+  return if orderFlag == Implied and not flags.optional then prevent(given, first, next) else given
 }
 
 /// The members or instances of the resource of `next`.
@@ -70,22 +71,22 @@ fn membersAfter(work: Work, next: int): list<int> = match work.actions[next].res
   None => []
 }
 
-fn toMembers(inout work: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond) {
+fn toMembers(inout work: Work, first: int, next: int, node: int?, flags: Flags, orderFlag: Bond) {
   for m in membersAfter(work, next) {
-    if latest(work, m, work.actions[next].task, host) is Some(a) {
-      work := through(work, first, a, host, flags, bond)
+    if latest(work, m, work.actions[next].task, node) is Some(a) {
+      work := through(work, first, a, node, flags, orderFlag)
     }
   }
 }
 
-fn toInstances(given: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond): Work {
+fn toInstances(given: Work, first: int, next: int, node: int?, flags: Flags, orderFlag: Bond): Work {
   if given.actions[next].resource == None { return given }
-  if interleaves(given, first, next) { return pairwise(given, first, next, host, bond) }
-  var work = apply(given, first, next, flags, bond)
+  if interleaves(given, first, next) { return pairwise(given, first, next, node, orderFlag) }
+  var work = apply(given, first, next, flags, orderFlag)
   for i in membersAfter(work, next) {
-    if latest(work, i, work.actions[next].task, host) is Some(a) {
-      let effective = flagsOf(work, a, host)
-      work := if effective.flags.runnable then through(effective.work, first, a, host, flags, bond) else effective.work
+    if latest(work, i, work.actions[next].task, node) is Some(a) {
+      let effective = flagsOf(work, a, node)
+      work := if effective.flags.runnable then through(effective.work, first, a, node, flags, orderFlag) else effective.work
     }
   }
   return work
@@ -105,7 +106,7 @@ fn interleaves(work: Work, first: int, next: int): bool {
 fn several(work: Work, r: int): bool = work.resources[r].sort == Clone or work.resources[r].sort == Bundle
 
 /// Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
-fn pairwise(inout work: Work, first: int, next: int, host: int?, bond: Bond) {
+fn pairwise(inout work: Work, first: int, next: int, node: int?, orderFlag: Bond) {
   let r = work.actions[first].resource ?? 0
   let action = work.actions[first]
   let useCurrent = action.task == Stopped or action.task == Demoted
@@ -114,13 +115,13 @@ fn pairwise(inout work: Work, first: int, next: int, host: int?, bond: Bond) {
     match compatible(work, i, r, unknown, useCurrent) {
       Some(other) => work := pair(
         work,
-        ownAct(work, other, task, host, task != Stop),
-        ownAct(work, i, work.actions[next].task, host, isOfRole(work.actions[next].task)),
-        host,
-        bond
+        ownAct(work, other, task, node, task != Stop),
+        ownAct(work, i, work.actions[next].task, node, isOfRole(work.actions[next].task)),
+        node,
+        orderFlag
       )
       None => {
-        if not useCurrent and (bond == Blocks or bond == Implies) {
+        if not useCurrent and (orderFlag == Blocks or orderFlag == Implies) {
           work := unplaced(work, i, next)
         }
       }
@@ -130,28 +131,28 @@ fn pairwise(inout work: Work, first: int, next: int, host: int?, bond: Bond) {
 
 /// The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
 /// in it.
-fn ownAct(work: Work, r: int, task: Task, host: int?, inside: bool): int? = match work.resources[r].inside {
+fn ownAct(work: Work, r: int, task: Task, node: int?, inside: bool): int? = match work.resources[r].inside {
   Some(i) where inside => latest(work, i, task, None)
-  _ => latest(work, r, task, host)
+  _ => latest(work, r, task, node)
 }
 
 fn isOfRole(task: Task): bool = task == Promote or task == Promoted or task == Demote or task == Demoted
 
-fn pair(given: Work, first: int?, next: int?, host: int?, bond: Bond): Work = match first {
+fn pair(given: Work, first: int?, next: int?, node: int?, orderFlag: Bond): Work = match first {
   Some(a) => match next {
-    Some(b) => paired(given, a, b, host, bond)
+    Some(b) => paired(given, a, b, node, orderFlag)
     None => given
   }
   None => given
 }
 
 /// Orders the actions of two interleaved instances, and applies the flag to them.
-fn paired(given: Work, a: int, b: int, host: int?, bond: Bond): Work {
+fn paired(given: Work, a: int, b: int, node: int?, orderFlag: Bond): Work {
   let count = size(given.ties)
-  var work = tie(given, a, b, { bond })
+  var work = tie(given, a, b, { orderFlag })
   if size(work.ties) > count { work.moved := append(work.moved, b) }
-  let effective = flagsOf(work, a, host)
-  return through(effective.work, a, b, host, effective.flags, bond)
+  let effective = flagsOf(work, a, node)
+  return through(effective.work, a, b, node, effective.flags, orderFlag)
 }
 
 /// Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
@@ -163,10 +164,10 @@ fn unplaced(given: Work, i: int, next: int): Work {
 }
 
 /// Applies one flag to the two actions themselves, ignoring members.
-fn apply(given: Work, first: int, next: int, flags: Flags, bond: Bond): Work {
+fn apply(given: Work, first: int, next: int, flags: Flags, orderFlag: Bond): Work {
   let a = given.actions[first]
   let b = given.actions[next]
-  return match bond {
+  return match orderFlag {
     Implies => if b.optional and not flags.optional and not a.migratable then require(given, next, first) else given
     Restarts => restart(given, first, next)
     Implied => implied(given, first, next, flags)
@@ -210,8 +211,8 @@ fn real(inout work: Work, a: int) {
   work.moved := append(work.moved, a)
 }
 
-/// Applies `Restarts`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the same
-/// managed resource. A required stop that is unrunnable blocks `next`.
+/// Applies `IntermediateStop`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the
+/// same managed resource. A required stop that is unrunnable blocks `next`.
 fn restart(inout work: Work, first: int, next: int) {
   let b = work.actions[next]
   let same = work.actions[first].resource == b.resource
@@ -242,7 +243,7 @@ fn oneWay(given: Work, first: int, next: int): Work {
   return if done then given else prevent(require(given, next, first), next, first)
 }
 
-fn oneOf(host: int?): list<int>? = match host {
+fn oneOf(node: int?): list<int>? = match node {
   Some(h) => Some([h])
   None => None
 }

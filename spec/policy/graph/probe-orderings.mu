@@ -16,8 +16,8 @@ type Caution = { resource: int, action: int, bonds: set<Bond> }
 
 fn probesOf(work: Work, r: int): list<int> = those(work, r, plain(Monitor), None)
 
-/// Collects the probe orderings. This must precede `settled`, which replaces relations. They are added after it, because most of
-/// them concern actions that turn out to be optional.
+/// Collects the probe orderings. This must precede `propagateActionFlags`, which replaces relations. They are added after it,
+/// because most of them concern actions that turn out to be optional.
 fn cautions(work: Work): list<Caution> {
   if not work.options.probes { return [] }
   let probed = [probesOf(work, r) != [] for r in indices(work.resources)]
@@ -32,11 +32,11 @@ fn cautions(work: Work): list<Caution> {
   for o in work.orderings {
     let first = subject(work, o.first)
     if first.resource is Some(r) and first.task == Stop and probed[r] and not isOwn(work, r, subject(work, o.next)) {
-      let bonds: set<Bond> =
+      let orderFlags: set<Bond> =
         if o.bonds == { SameNodeRequired } or o.bonds == { Room } then o.bonds
         else o.bonds & { Unmigrated, SameNode } + { After }
       for a in actionsAt(work, o.next) {
-        all := append(all, Caution(resource: r, action: a, bonds: bonds))
+        all := append(all, Caution(resource: r, action: a, bonds: orderFlags))
       }
     }
   }
@@ -70,11 +70,11 @@ fn restartsBy(work: Work, r: int): list<int> {
   return all
 }
 
-/// Whether a restart propagates along a relation: through `Implies`, or from a collective resource to a member.
-fn drags(work: Work, r: int, tied: Tie): bool {
-  if Implies in tied.bonds { return true }
-  let collective = work.actions[tied.first].resource ?? -1
-  let member = work.actions[tied.next].resource ?? -1
+/// Whether a restart propagates along a relation: through `FirstImpliesThen`, or from a collective resource to a member.
+fn drags(work: Work, r: int, relation: Tie): bool {
+  if Implies in relation.bonds { return true }
+  let collective = work.actions[relation.first].resource ?? -1
+  let member = work.actions[relation.next].resource ?? -1
   if member < 0
     or work.resources[member].parent != Some(collective)
     or work.resources[r].parent == Some(collective)
@@ -87,7 +87,7 @@ fn drags(work: Work, r: int, tied: Tie): bool {
       or compatible(work, r, collective, unknown, false) == Some(member)
 }
 
-/// Adds the collected orderings for the actions that are required or shown.
+/// Adds the collected orderings for the actions that are required or marked `alwaysInGraph`.
 fn withCautions(inout work: Work, all: list<Caution>) {
   for c in all {
     let next = work.actions[c.action]
@@ -102,12 +102,11 @@ fn withCautions(inout work: Work, all: list<Caution>) {
 }
 
 /// If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
-fn withoutBlindStarts(given: Work): Work {
-  var work = given
+fn withoutBlindStarts(inout work: Work) {
   for p in [
     a
-    for a in indices(given.actions)
-    where not given.actions[a].runnable and given.actions[a].key == plain(Monitor)
+    for a in indices(work.actions)
+    where not work.actions[a].runnable and work.actions[a].key == plain(Monitor)
   ] {
     let clone = topOf(work, work.actions[p].resource ?? 0)
     if work.resources[clone].sort == Clone and work.resources[clone].active != [] {
@@ -116,5 +115,4 @@ fn withoutBlindStarts(given: Work): Work {
       }
     }
   }
-  return work
 }

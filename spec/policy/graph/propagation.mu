@@ -1,5 +1,6 @@
-/// Propagates action flags along the ordering relations (`Tie`s) to a fixed point. This is Pacemaker's update of actions for
-/// orderings, by which a mandatory ordering restarts or blocks its dependents. bonds.mu has the rule for each flag.
+/// Propagates action flags along the ordering relations (`ActionRelation`s) to a fixed point. This is Pacemaker's update of actions
+/// for orderings, by which a mandatory ordering restarts or blocks its dependents. graph/ordering-flags.mu has the rule for each
+/// flag.
 
 use policy/actions/actions: above, latest, plain, those, tie
 use policy/graph/ordering-flags: byBonds
@@ -16,15 +17,15 @@ fn settled(inout work: Work) {
   var stack = indices(work.actions)
   var left = size(stack)
   var waiting = [true for a in stack]
-  var calm: map<int, list<Action>> = {}
+  var stable: map<int, list<Action>> = {}
   while left > 0 limit 10_000 + 100 * (size(work.actions) + size(work.ties)) {
     left := left - 1
     let a = stack[left]
     if waiting[a] and work.before[a] != [] {
       waiting[a] := false
-      let swept = sweep(work, a, calm)
-      work := swept.work
-      calm := swept.calm
+      let updated = sweep(work, a, stable)
+      work := updated.work
+      stable := updated.calm
       for b in if work.moved == [] then [] else [a] + reverse(work.moved) {
         for c in append(reverse([work.ties[t].next for t in work.after[b]]), b) {
           waiting[c] := true
@@ -41,47 +42,48 @@ fn settled(inout work: Work) {
 
 fn update(given: Work, next: int): Work = sweep(given, next, {}).work
 
-/// `calm` is a cache: for an optional pseudo-action of a clone, it holds the list of all actions at the time `isCalm` last held.
+/// `stable` is a cache: for an optional pseudo-action of a clone, it holds the list of all actions at the time `isStable` last held.
 type Swept = { work: Work, calm: map<int, list<Action>> }
 
 /// Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
-/// flags for each would take quadratic time, so that is skipped while `isCalm` holds.
+/// flags for each would take quadratic time, so that is skipped while `isStable` holds.
 fn sweep(given: Work, next: int, known: map<int, list<Action>>): Swept {
   if given.actions[next].least > 0 { return Swept(work: counted(given, next), calm: known) }
   var work = given
-  var calm = known
+  var stable = known
   for t in reverse(work.before[next]) {
-    let tied = work.ties[t]
-    let event = shownBy(work, t) ?? -1
-    let cached = event >= 0 and work.actions[event].optional and get(calm, event) == Some(work.actions)
-    if cached or event >= 0 and isCalm(work, event) {
-      if not cached and work.actions[event].optional { calm[event] := work.actions }
-      byBonds(work, tied.first, next, tied.bonds, raw(work, tied.first) with { runnable: true }, raw(work, next))
+    let relation = work.ties[t]
+    let pseudoAction = shownBy(work, t) ?? -1
+    let cached = pseudoAction >= 0 and work.actions[pseudoAction].optional and get(stable, pseudoAction) == Some(work.actions)
+    if cached or pseudoAction >= 0 and isCalm(work, pseudoAction) {
+      if not cached and work.actions[pseudoAction].optional { stable[pseudoAction] := work.actions }
+      byBonds(work, relation.first, next, relation.bonds, raw(work, relation.first) with { runnable: true }, raw(work, next))
     } else {
       byTie(work, t)
     }
   }
-  return Swept(work: work, calm: calm)
+  return Swept(work: work, calm: stable)
 }
 
-/// The flags of relations from a clone's pseudo-action to an instance's action. `closing` has those of the opposite direction.
+/// The flags of relations from a clone's pseudo-action to an instance's action. `fromInstanceFlags` has those of the opposite
+/// direction.
 const opening: set<Bond> = { After, Blocks, ShowsFirst }
 const closing: set<Bond> = { After, ShowsNext }
 
-/// If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `opening` or
-/// `closing` flags, returns the pseudo-action.
+/// If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `toInstanceFlags` or
+/// `fromInstanceFlags` flags, returns the pseudo-action.
 fn shownBy(work: Work, t: int): int? {
-  let tied = work.ties[t]
-  if ShowsFirst in tied.bonds and tied.bonds subset opening and isOfInstance(work, tied.next, tied.first) {
-    return Some(tied.first)
+  let relation = work.ties[t]
+  if ShowsFirst in relation.bonds and relation.bonds subset opening and isOfInstance(work, relation.next, relation.first) {
+    return Some(relation.first)
   }
-  let closes = ShowsNext in tied.bonds and tied.bonds subset closing and isOfInstance(work, tied.first, tied.next)
-  return if closes then Some(tied.next) else None
+  let closes = ShowsNext in relation.bonds and relation.bonds subset closing and isOfInstance(work, relation.first, relation.next)
+  return if closes then Some(relation.next) else None
 }
 
-fn isOfInstance(work: Work, a: int, event: int): bool {
+fn isOfInstance(work: Work, a: int, pseudoAction: int): bool {
   let r = work.actions[a].resource ?? -1
-  let clone = work.actions[event].resource ?? -1
+  let clone = work.actions[pseudoAction].resource ?? -1
   return
     r >= 0
       and clone >= 0
@@ -90,9 +92,10 @@ fn isOfInstance(work: Work, a: int, event: int): bool {
       and work.resources[clone].sort == Clone
 }
 
-/// Whether `flagsFor` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any node.
-fn isCalm(work: Work, event: int): bool {
-  let action = work.actions[event]
+/// Whether `flagsForOrdering` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any
+/// node.
+fn isCalm(work: Work, pseudoAction: int): bool {
+  let action = work.actions[pseudoAction]
   let members = work.resources[action.resource ?? 0].members
   let task = begun(action.key.about ?? action.task)
   let becomesRequired =
@@ -134,43 +137,43 @@ fn hostOf(work: Work, a: int): int? {
   }
 }
 
-/// Applies one relation. It is disabled if it does not apply, and replaced if `completed` gives a different first action.
+/// Applies one relation. It is disabled if it does not apply, and replaced if `effectiveFirst` gives a different first action.
 fn byTie(inout work: Work, t: int) {
-  let tied = work.ties[t]
+  let relation = work.ties[t]
   // Most relations merely order an action after a probe, and change no flags.
-  if tied.bonds == {} or work.actions[tied.first].task == Monitor and tied.bonds == { After } {
+  if relation.bonds == {} or work.actions[relation.first].task == Monitor and relation.bonds == { After } {
     return
   }
-  let firstNode = hostOf(work, tied.first)
-  let nextNode = hostOf(work, tied.next)
-  if SameNode in tied.bonds and firstNode != None and nextNode != None and firstNode != nextNode {
+  let firstNode = hostOf(work, relation.first)
+  let nextNode = hostOf(work, relation.next)
+  if SameNode in relation.bonds and firstNode != None and nextNode != None and firstNode != nextNode {
     work.ties[t].bonds := {}
     return
   }
-  if Unsettled in tied.bonds and not work.actions[tied.first].runnable and runs(work, tied.first) {
+  if Unsettled in relation.bonds and not work.actions[relation.first].runnable and runs(work, relation.first) {
     work.ties[t].bonds := {}
     return
   }
-  if Cancels in tied.bonds and not work.actions[tied.next].optional {
-    work.actions[tied.first].optional := true
+  if Cancels in relation.bonds and not work.actions[relation.next].optional {
+    work.actions[relation.first].optional := true
   }
-  let first = completed(work, tied.first, tied.next)
-  if first != tied.first {
+  let first = completed(work, relation.first, relation.next)
+  if first != relation.first {
     let count = size(work.ties)
-    work := tie(work, first, tied.next, tied.bonds)
+    work := tie(work, first, relation.next, relation.bonds)
     if size(work.ties) > count {
       work.ties[t].bonds := {}
-      work.moved := append(work.moved, tied.next)
+      work.moved := append(work.moved, relation.next)
     }
     return
   }
-  if isPrimitive(work, first) and isPrimitive(work, tied.next) {
-    byBonds(work, first, tied.next, tied.bonds, raw(work, first), raw(work, tied.next))
+  if isPrimitive(work, first) and isPrimitive(work, relation.next) {
+    byBonds(work, first, relation.next, relation.bonds, raw(work, first), raw(work, relation.next))
     return
   }
   let firstSeen = flagsFor(work, first, nextNode)
-  let nextSeen = flagsFor(firstSeen.work, tied.next, firstNode)
-  work := byBonds(nextSeen.work, first, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
+  let nextSeen = flagsFor(firstSeen.work, relation.next, firstNode)
+  work := byBonds(nextSeen.work, first, relation.next, relation.bonds, firstSeen.flags, nextSeen.flags)
 }
 
 fn isPrimitive(work: Work, a: int): bool = match work.actions[a].resource {

@@ -1,13 +1,11 @@
-/// Expands each `Ordering`, whose ends may name a resource and an operation key, into `Tie`s: relations between particular
+/// Expands each `Ordering`, whose ends may name a resource and an operation key, into `ActionRelation`s: relations between particular
 /// actions. As in Pacemaker, this happens in order of creation, once all actions have been scheduled.
 
 use policy/actions/actions: act, those, tie
 use policy/state: Bond, End, Ordering, Task, Work, roleOf, stopped, unpromoted
 
-fn tied(given: Work): Work {
-  var work = given
-  for o in given.orderings { expand(work, o) }
-  return work
+fn tied(inout work: Work) {
+  for o in work.orderings { expand(work, o) }
 }
 
 fn resourceAt(work: Work, end: End): int? = match end {
@@ -34,8 +32,8 @@ fn expand(inout work: Work, o: Ordering) {
   }
   let nexts = actionsAt(work, o.next)
   for first in firsts {
-    let bonds: set<Bond> = if work.actions[first].aborts and r == s then o.bonds - { Implies } else o.bonds
-    for next in nexts { work := tie(work, first, next, bonds) }
+    let orderFlags: set<Bond> = if work.actions[first].aborts and r == s then o.bonds - { Implies } else o.bonds
+    for next in nexts { work := tie(work, first, next, orderFlags) }
   }
 }
 

@@ -5,8 +5,8 @@ use policy/actions/actions: plain
 use policy/unpack/remotes: containerOf
 use policy/state: Bond, Tie, Work
 
-/// Whether an action is in the graph. It must be runnable, and required or shown. An unmanaged resource keeps only its monitors,
-/// and an agent action needs a usable node.
+/// Whether an action is in the graph. It must be runnable, and required or marked `alwaysInGraph`. An unmanaged resource keeps only
+/// its monitors, and an agent action needs a usable node.
 fn kept(work: Work, a: int): bool {
   let action = work.actions[a]
   if not action.runnable or action.optional and not action.shown { return false }
@@ -41,7 +41,7 @@ fn graphOrder(work: Work): list<int> {
   return all + [a for a in rest where kept(work, a) by -age(work, a)]
 }
 
-/// The creation order of an action. The fencing of a node in `losses` counts as older than all other actions.
+/// The creation order of an action. The fencing of a node in `nodesToFence` counts as older than all other actions.
 fn age(work: Work, a: int): int = match work.actions[a].host {
   Some(h) where work.actions[a].key == plain(Fence) and h in work.losses =>
     size(before(work.losses, h)) - size(work.losses)
@@ -64,28 +64,28 @@ fn parts(work: Work, r: int): list<int> {
 
 /// The valid relations that lead to an action, merged into one for each predecessor.
 fn tiesBefore(work: Work, a: int): list<Tie> {
-  let ties = [t for t in [work.ties[t] for t in work.before[a]] where valid(work, t) by t.first]
-  if no i in indices(ties): i > 0 and ties[i].first == ties[i - 1].first { return ties }
+  let relations = [t for t in [work.ties[t] for t in work.before[a]] where valid(work, t) by t.first]
+  if no i in indices(relations): i > 0 and relations[i].first == relations[i - 1].first { return relations }
   var all: list<Tie> = []
-  for tied in ties {
+  for relation in relations {
     let end = size(all) - 1
-    if end >= 0 and all[end].first == tied.first {
-      all[end].bonds := all[end].bonds + tied.bonds
+    if end >= 0 and all[end].first == relation.first {
+      all[end].bonds := all[end].bonds + relation.bonds
     } else {
-      all := append(all, tied)
+      all := append(all, relation)
     }
   }
   return all
 }
 
-/// Whether a relation is enabled and permitted. Only `OnlyOrder` may order a container after an action on its own guest node.
-fn valid(work: Work, tied: Tie): bool {
-  let first = work.actions[tied.first]
-  let next = work.actions[tied.next].resource
+/// Whether a relation is enabled and permitted. Only `GuestAllowed` may order a container after an action on its own guest node.
+fn valid(work: Work, relation: Tie): bool {
+  let first = work.actions[relation.first]
+  let next = work.actions[relation.next].resource
   return
-    tied.bonds != {}
+    relation.bonds != {}
       and match first.host {
-        Some(h) where first.resource != None and next != None => containerOf(work, h) != next or OnlyOrder in tied.bonds
+        Some(h) where first.resource != None and next != None => containerOf(work, h) != next or OnlyOrder in relation.bonds
         _ => true
       }
 }
@@ -94,27 +94,27 @@ fn valid(work: Work, tied: Tie): bool {
 const loose: set<Bond> = { After, ShowsFirst, ShowsNext }
 
 /// Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
-fn waits(work: Work, tied: Tie): bool {
-  let first = work.actions[tied.first]
-  let bonds = tied.bonds
-  if not first.runnable and (bonds subset loose or Counts in bonds or Migrates in bonds) {
+fn waits(work: Work, relation: Tie): bool {
+  let first = work.actions[relation.first]
+  let orderFlags = relation.bonds
+  if not first.runnable and (orderFlags subset loose or Counts in orderFlags or Migrates in orderFlags) {
     return false
   }
-  if first.migratable and (Unmigrated in bonds or first.task == Stop and bonds == { After }) {
+  if first.migratable and (Unmigrated in orderFlags or first.task == Stop and orderFlags == { After }) {
     return false
   }
-  if isLocal(tied) { return not first.optional and onOneNode(work, tied) }
-  return (not first.optional or first.shown) and not (first.task == Stop and isAbandoned(work, tied))
+  if isLocal(relation) { return not first.optional and onOneNode(work, relation) }
+  return (not first.optional or first.shown) and not (first.task == Stop and isAbandoned(work, relation))
 }
 
 /// Whether a relation exists only for utilization or anti-colocation, and so applies only on one node.
-fn isLocal(tied: Tie): bool = size(tied.bonds) == 1 and (Room in tied.bonds or SameNodeRequired in tied.bonds)
+fn isLocal(relation: Tie): bool = size(relation.bonds) == 1 and (Room in relation.bonds or SameNodeRequired in relation.bonds)
 
 /// Whether both actions concern the same node. For utilization, a migrate_to counts on its target.
-fn onOneNode(work: Work, tied: Tie): bool {
-  let next = work.actions[tied.next]
-  let here = work.actions[tied.first].host
-  if Room not in tied.bonds { return here == None or next.host == None or here == next.host }
+fn onOneNode(work: Work, relation: Tie): bool {
+  let next = work.actions[relation.next]
+  let here = work.actions[relation.first].host
+  if Room not in relation.bonds { return here == None or next.host == None or here == next.host }
   return
     here
       == match next.resource {
@@ -124,9 +124,9 @@ fn onOneNode(work: Work, tied: Tie): bool {
 }
 
 /// Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
-fn isAbandoned(work: Work, tied: Tie): bool {
-  let r = work.actions[tied.first].resource ?? -1
-  let s = work.actions[tied.next].resource ?? r
+fn isAbandoned(work: Work, relation: Tie): bool {
+  let r = work.actions[relation.first].resource ?? -1
+  let s = work.actions[relation.next].resource ?? r
   return r != s and work.resources[r].failed and not work.resources[r].managed and work.resources[s].sort == Clone
 }
 
@@ -135,8 +135,8 @@ fn withoutDeadlocks(inout work: Work) {
   if work.options.placement == ByScore { return }
   for a in reverse([a for a in indices(work.actions) where work.actions[a].task == MigrateTo]) {
     for t in work.before[a] {
-      let tied = work.ties[t]
-      if tied.bonds == { Room } and waits(work, tied) and waitsInTheEnd(work, tied.first, a) {
+      let relation = work.ties[t]
+      if relation.bonds == { Room } and waits(work, relation) and waitsInTheEnd(work, relation.first, a) {
         work.ties[t].bonds := {}
       }
     }

@@ -1,14 +1,14 @@
 /// Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
-/// and failure-timeout. A "remedy" is the effective on-fail value.
+/// and failure-timeout.
 
 use policy/cib: Operation, Outcome
 use policy/scores: plus
 use policy/state: Work, promoted, started, stopped, unpromoted
 use policy/values: Value, merged, nobody, time, word
 
-/// Ranks remedies; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
+/// Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
 /// reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
-fn severity(remedy: text): int = match remedy {
+fn severity(onFail: text): int = match onFail {
   "ignore" => 0
   "demote" => 1
   "restart" => 2
@@ -25,7 +25,7 @@ fn severity(remedy: text): int = match remedy {
 fn valuesOf(work: Work, r: int, task: text, interval: int): map<text, Value> {
   let resource = work.resources[r]
   let entry = work.cib.resources[resource.entry]
-  let about = nobody with {
+  let context = nobody with {
     class: entry.class,
     provider: entry.provider,
     type: entry.type,
@@ -33,10 +33,10 @@ fn valuesOf(work: Work, r: int, task: text, interval: int): map<text, Value> {
     interval: interval
   }
   let own = match first([o for o in resource.operations where o.name == task and o.interval == interval]) {
-    Some(o) => merged(o.blocks, about) + o.values
+    Some(o) => merged(o.blocks, context) + o.values
     None => {}
   }
-  return merged(work.cib.operationDefaults, about) + own
+  return merged(work.cib.operationDefaults, context) + own
 }
 
 /// The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
@@ -75,7 +75,7 @@ fn remedyOf(work: Work, r: int, task: text, interval: int): text {
   }
 }
 
-/// The default remedy for a resource in a container or a remote connection, or "" for other resources.
+/// The default on-fail for a resource in a container or a remote connection, or "" for other resources.
 fn usualRemedy(work: Work, r: int, task: text, interval: int): text =
   if work.resources[r].container != None then "container"
   else if not breaks(work, r, task, interval) then ""
@@ -102,8 +102,8 @@ fn ofPromoted(operations: list<Operation>): text {
 }
 
 /// The role that a resource should have after a failure.
-fn roleAfter(task: text, remedy: text): int =
-  if remedy == "stop" then stopped else if task == "promote" then unpromoted else started
+fn roleAfter(task: text, onFail: text): int =
+  if onFail == "stop" then stopped else if task == "promote" then unpromoted else started
 
 /// A fail count, and the time of the last failure.
 type Count = { count: int, last: int }
@@ -111,14 +111,14 @@ type Count = { count: int, last: int }
 /// The total fail count of a resource on a node. For an anonymous clone it covers all instances.
 fn failuresOn(work: Work, r: int, h: int): Count {
   let resource = work.resources[r]
-  let mine = [
+  let matching = [
     f
     for f in work.cib.nodes[h].failures
     where f.name == resource.name and (not resource.unique or f.number == resource.number)
   ]
   var count = 0
-  for f in mine { count := plus(count, f.count) }
-  return Count(count: count, last: max([0] + [f.last ?? 0 for f in mine]))
+  for f in matching { count := plus(count, f.count) }
+  return Count(count: count, last: max([0] + [f.last ?? 0 for f in matching]))
 }
 
 /// The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
@@ -165,7 +165,7 @@ fn recorded(work: Work, r: int, h: int): list<Outcome> {
         where history.name == resource.name and (not resource.unique or history.number == resource.number)
       ]
     ) {
-      Some(outcomes) => outcomes
+      Some(entries) => entries
       None => []
     }
   }

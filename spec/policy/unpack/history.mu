@@ -1,6 +1,6 @@
 /// Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
 /// This implements "Resource History" in Pacemaker Explained, the matching of anonymous clone instances to history, and
-/// stop-orphan-resources. outcomes.mu interprets the individual entries.
+/// stop-orphan-resources. unpack/operations.mu interprets the individual entries.
 
 use policy/actions/actions: act, plain, recurring
 use policy/cib: History, Outcome, ResourceEntry
@@ -57,7 +57,7 @@ fn withNode(given: Work, h: int): Work = match given.cib.nodes[h].peer {
     withHistories(if given.hosts[h].reach == Member then given else heard(reached(given, h), h), h, p.histories)
 }
 
-/// Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
+/// Reads all resource histories of one node. Those with only a negative probe take a fast path (see `markProbedStopped`).
 fn withHistories(inout work: Work, h: int, histories: list<History>) {
   var absent: list<int> = []
   let failing = { f.name for f in work.cib.nodes[h].failures }
@@ -77,8 +77,8 @@ fn withHistories(inout work: Work, h: int, histories: list<History>) {
 }
 
 /// Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
-fn isNegativeProbe(outcomes: list<Outcome>): bool =
-  size(outcomes) == 1 and forall o in outcomes: isProbe(o) and o.status == 0 and o.code == 7 and not o.latest
+fn isNegativeProbe(entries: list<Outcome>): bool =
+  size(entries) == 1 and forall o in entries: isProbe(o) and o.status == 0 and o.code == 7 and not o.latest
 
 /// Whether a negative probe would change nothing about a resource except to mark it as probed.
 fn isUnremarkable(resource: Resource, history: History): bool =
@@ -92,12 +92,12 @@ fn isUnremarkable(resource: Resource, history: History): bool =
 
 /// Marks the resources of the fast path as probed, in one pass.
 fn withAbsences(given: Work): Work {
-  let hosts = { h for h in indices(given.hosts) where given.hosts[h].absent != {} }
-  if hosts == {} { return given }
+  let nodes = { h for h in indices(given.hosts) where given.hosts[h].absent != {} }
+  if nodes == {} { return given }
   return given with {
     resources: [
       given.resources[r] with {
-        probed: given.resources[r].probed + { h for h in hosts where r in given.hosts[h].absent }
+        probed: given.resources[r].probed + { h for h in nodes where r in given.hosts[h].absent }
       }
       for r in indices(given.resources)
     ]
@@ -170,12 +170,12 @@ fn instanceOn(given: Work, clone: int, h: int, name: text): Found {
     }
   }
   let chosen = if here == None and not skip then inactive else here
-  let host = given.hosts[h]
+  let node = given.hosts[h]
   let needsOrphan = match chosen {
     Some(r) =>
       given.resources[r].needs != Fencing
-        and (not host.online or host.unclean)
-        and host.reach != Guest
+        and (not node.online or node.unclean)
+        and node.reach != Guest
         and size([i for i in given.resources[clone].members where not given.resources[i].removed]) != size(given.hosts)
     None => true
   }
@@ -187,8 +187,8 @@ fn instanceOn(given: Work, clone: int, h: int, name: text): Found {
   return Found(work: work, resource: Some(memberNamed(work, made, name)))
 }
 
-/// Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
-/// `found`.
+/// Whether `findAnonymousInstance` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was
+/// already `found`.
 fn isBeside(instance: Resource, h: int, found: bool): bool =
   instance.members == []
     and if instance.active == [] then found and instance.pendingAt == None else instance.active[0] != h
@@ -247,10 +247,10 @@ fn unconfigured(given: Work, history: History): Found {
 fn withOutcomes(inout work: Work, r: int, h: int, history: History) {
   let before = work.resources[r].role
   work.resources[r].role := unknown
-  var reading = Reading(work: work, r: r, h: h, remedy: "ignore", failure: None)
-  for o in history.outcomes { reading := read(reading, o) }
-  work := withMonitors(reading.work, r, h, history.outcomes)
-  withState(work, r, h, reading.remedy)
+  var replay = Reading(work: work, r: r, h: h, remedy: "ignore", failure: None)
+  for o in history.outcomes { replay := read(replay, o) }
+  work := withMonitors(replay.work, r, h, history.outcomes)
+  withState(work, r, h, replay.remedy)
   let target = work.resources[r].target
   let next = work.resources[r].next
   if target != unknown and (next == unknown or target < next) { work.resources[r].next := target }
@@ -258,11 +258,11 @@ fn withOutcomes(inout work: Work, r: int, h: int, history: History) {
 }
 
 /// Creates optional actions for the recurring monitors that have been running since the last start.
-fn withMonitors(inout work: Work, r: int, h: int, outcomes: list<Outcome>) {
+fn withMonitors(inout work: Work, r: int, h: int, entries: list<Outcome>) {
   if not work.hosts[h].online { return }
-  let since = sinceStart(outcomes)
-  for i in indices(outcomes) {
-    let o = outcomes[i]
+  let since = sinceStart(entries)
+  for i in indices(entries) {
+    let o = entries[i]
     if i >= since and o.interval > 0 and o.status != -1 and o.task == "monitor" {
       work := act(work, r, recurring(o.interval), Some(h), true).work
     }
@@ -271,13 +271,13 @@ fn withMonitors(inout work: Work, r: int, h: int, outcomes: list<Outcome>) {
 
 /// The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
 /// monitor implies one.
-fn sinceStart(outcomes: list<Outcome>): int {
+fn sinceStart(entries: list<Outcome>): int {
   var stop = -1
   var start = -1
   var monitor = -1
   var change = -1
-  for i in indices(outcomes) {
-    let o = outcomes[i]
+  for i in indices(entries) {
+    let o = entries[i]
     if o.task == "stop" and o.status == 0 {
       stop := i
     } else if o.task == "start" or o.task == "migrate_from" {
@@ -295,22 +295,22 @@ fn sinceStart(outcomes: list<Outcome>): int {
 /// Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
 /// On an unclean node, fencing replaces that recovery.
 fn withState(inout work: Work, r: int, h: int, onFail: text) {
-  let host = work.hosts[h]
+  let node = work.hosts[h]
   let isActive = work.resources[r].role > stopped
   if work.resources[r].role != unknown { withProbe(work, r, h) }
-  if isActive and not host.online and not host.maintenance and work.resources[r].managed {
+  if isActive and not node.online and not node.maintenance and work.resources[r].managed {
     withLoss(work, r, h)
   }
-  let remedy = if work.hosts[h].unclean then "ignore" else onFail
-  remedied(work, r, h, remedy, isActive)
+  let recovery = if work.hosts[h].unclean then "ignore" else onFail
+  remedied(work, r, h, recovery, isActive)
   if work.resources[r].connects is Some(n) and work.resources[r].failed and work.hosts[n].unclean {
     work.hosts[n].heard := true
   }
   if isActive {
     work := runsOn(if onFail == "ignore" then withImportance(work, r, h) else work, r, h)
-    if remedy != "ignore" {
+    if recovery != "ignore" {
       work.resources[r].failed := true
-      if remedy != "demote" and remedy != "block" { work.resources[r].stops := true }
+      if recovery != "demote" and recovery != "block" { work.resources[r].stops := true }
     }
   } else {
     for a in work.acts[r] {

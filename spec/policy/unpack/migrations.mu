@@ -1,5 +1,5 @@
 /// Determines from history where a resource is active after a live migration that is complete, partial, dangling or failed
-/// ("Migrating Resources" in Pacemaker Explained). `runsOn` also applies the meta-attribute multiple-active.
+/// ("Migrating Resources" in Pacemaker Explained). `markActive` also applies the meta-attribute multiple-active.
 
 use policy/cib: Outcome
 use policy/unpack/failures: recorded
@@ -119,11 +119,11 @@ fn runsOn(inout work: Work, r: int, h: int) {
   let resource = work.resources[r]
   if not resource.managed {
     prefer(work, r, Some(h), infinity, "it is not managed, and runs there")
-    var above = resource.parent
-    while above != None limit 10 {
-      let p = above ?? 0
+    var ancestor = resource.parent
+    while ancestor != None limit 10 {
+      let p = ancestor ?? 0
       work.resources[p].active := append(work.resources[p].active, h)
-      above := work.resources[p].parent
+      ancestor := work.resources[p].parent
     }
     return
   }
@@ -144,7 +144,7 @@ fn severally(work: Work, resource: Resource): bool {
   return size(counted) > 1
 }
 
-/// Applies multiple-active=stop_only or block. moves.mu handles the values that restart the resource.
+/// Applies multiple-active=stop_only or block. actions/primitives.mu handles the values that restart the resource.
 fn tooOften(inout work: Work, r: int) {
   let policy = get(work.resources[r].meta, "multiple-active")
   match policy {
@@ -159,6 +159,6 @@ fn tooOften(inout work: Work, r: int) {
         work.resources[m] := work.resources[m] with { managed: false, blocked: true }
       }
     }
-    _ => ignore "it is stopped everywhere and started once"
+    _ => ignore "the resource is restarted when its actions are scheduled"
   }
 }

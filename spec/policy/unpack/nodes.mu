@@ -1,5 +1,5 @@
 /// Determines whether each cluster node is online, pending, in standby, shutting down or unclean, from its `node_state` and
-/// attributes. This implements "Node State" in Pacemaker Explained, with startup-fencing and node-pending-timeout. remotes.mu
+/// attributes. This implements "Node State" in Pacemaker Explained, with startup-fencing and node-pending-timeout. unpack/remotes.mu
 /// does the same for remote and guest nodes.
 
 use policy/actions/causes: Cause
@@ -24,17 +24,17 @@ fn attributesOf(node: NodeEntry): map<text, Value> {
 
 fn hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   let attributes = attributesOf(n)
-  let reach = if isSatellite(n) then Member else reachOf(word(attributes, "#kind", "cluster"))
+  let kind = if isSatellite(n) then Member else reachOf(word(attributes, "#kind", "cluster"))
   let fresh = Host(
     name: n.name,
-    reach: reach,
+    reach: kind,
     connection: None,
-    closed: reach == Guest and exists e in cib.resources: e.name == n.name and inBundle(cib, e),
+    closed: kind == Guest and exists e in cib.resources: e.name == n.name and inBundle(cib, e),
     score: score(attributes, "#score", 0),
     attributes: attributes,
     online: false,
     // With startup-fencing, a cluster node is unclean until its node_state has been read.
-    unclean: options.startupFencing and reach == Member,
+    unclean: options.startupFencing and kind == Member,
     cause: None,
     shutdown: false,
     standby: false,
@@ -51,7 +51,7 @@ fn hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     free: room(attributes)
   )
   return match n.peer {
-    Some(p) where reach == Member => seen(cib, options, fresh, p)
+    Some(p) where kind == Member => seen(cib, options, fresh, p)
     _ => fresh
   }
 }
@@ -65,31 +65,31 @@ fn reachOf(kind: text): Reach = if kind == "remote" then Remote else if kind == 
 
 /// Applies a cluster node's `node_state`. With no-quorum-policy=fence, the online nodes of an inquorate partition are unclean.
 fn seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
-  let host = fresh with {
+  let node = fresh with {
     unclean: false,
     shutdown: word(fresh.attributes, "shutdown", "0") != "0",
     standby: truth(fresh.attributes, "standby", false),
     maintenance: truth(fresh.attributes, "maintenance", false)
   }
-  let found = if options.fencing then withFencing(cib, options, host, p) else withoutFencing(host, p)
+  let unpacked = if options.fencing then withFencing(cib, options, node, p) else withoutFencing(node, p)
   return
-    if found.online and not options.quorate and options.policy == FenceAll then unclean(found, Inquorate) else found
+    if unpacked.online and not options.quorate and options.policy == FenceAll then unclean(unpacked, Inquorate) else unpacked
 }
 
 /// The state of a node when fencing is disabled.
-fn withoutFencing(host: Host, p: Peer): Host {
-  if p.member <= 0 { return host }
-  if p.online > 0 { return host with { online: p.join == "member" } }
-  return if p.expected == Some("member") and not host.shutdown then unclean(host, ControllerDown) else host
+fn withoutFencing(node: Host, p: Peer): Host {
+  if p.member <= 0 { return node }
+  if p.online > 0 { return node with { online: p.join == "member" } }
+  return if p.expected == Some("member") and not node.shutdown then unclean(node, ControllerDown) else node
 }
 
 /// The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
 /// joining is pending.
-fn withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
-  if host.shutdown { return host with { online: p.online > 0 } }
-  if p.member < 0 { return unclean(host, NeverSeen) }
-  let seen = host with { online: p.member > 0 }
-  let terminate = truth(host.attributes, "terminate", word(host.attributes, "terminate", "0") > "0")
+fn withFencing(cib: Cib, options: Options, node: Host, p: Peer): Host {
+  if node.shutdown { return node with { online: p.online > 0 } }
+  if p.member < 0 { return unclean(node, NeverSeen) }
+  let seen = node with { online: p.member > 0 }
+  let terminate = truth(node.attributes, "terminate", word(node.attributes, "terminate", "0") > "0")
   if p.join == "nack" or p.join == "banned" { return unclean(seen, Rejected) }
   if terminate {
     return if p.member <= 0 and p.online <= 0 and p.join == "down" then seen else unclean(seen, Requested)
@@ -109,4 +109,4 @@ fn withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
 }
 
 /// Marks a node as unclean, keeping the first cause.
-fn unclean(host: Host, cause: Cause): Host = host with { unclean: true, cause: Some(host.cause ?? cause) }
+fn unclean(node: Host, cause: Cause): Host = node with { unclean: true, cause: Some(node.cause ?? cause) }

@@ -10,12 +10,12 @@ use policy/unpack/remotes: mayFence
 use policy/scores: infinity
 use policy/state: Work, promoted, started, stopped, topOf, unknown, unpromoted
 
-/// The state while the history of resource `r` on node `h` is replayed. `remedy` is the most severe outstanding on-fail (see
-/// failures.mu), and `failure` is the last failed operation.
+/// The state while the history of resource `r` on node `h` is replayed. `onFail` is the most severe outstanding on-fail (see
+/// unpack/failures.mu), and `failure` is the last failed operation.
 type Reading = { work: Work, r: int, h: int, remedy: text, failure: Outcome? }
 
-/// Execution statuses (op-status). `absent` is "not installed". The code also uses 1 (cancelled), 3 (not supported), 4 (error),
-/// 10 (no fence device) and 11 (no secrets).
+/// Execution statuses (op-status). The code also uses 1 (cancelled), 3 (not supported), 4 (error), 10 (no fence device) and 11
+/// (no secrets).
 const pending: int = -1
 const done: int = 0
 const hard: int = 5
@@ -46,9 +46,9 @@ fn effective(code: int): int = if code == 190 then ok else if code == 191 then r
 /// Applies one history entry. Cancelled operations are skipped, and so are most expired failures.
 fn read(given: Reading, o: Outcome): Reading {
   if o.status < pending or o.status == 1 or not matters(o.task) { return given }
-  let age = ageOf(given, o)
-  let expired = age.over and not (isProbe(o) and isSuccess(effective(o.code)))
-  let remapped = meaning(if age.clears then withoutFailures(given) else given, o, expired)
+  let expiry = ageOf(given, o)
+  let expired = expiry.over and not (isProbe(o) and isSuccess(effective(o.code)))
+  let remapped = meaning(if expiry.clears then withoutFailures(given) else given, o, expired)
   if expired and masked(given, o) and o.code != o.expected {
     return
       if remapped.reading.work.resources[given.r].role <= stopped then withRole(remapped.reading, unknown)
@@ -78,7 +78,7 @@ fn matters(task: text): bool =
 
 fn isSuccess(code: int): bool = code == ok or code == notRunning or code == runsPromoted
 
-/// `over`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
+/// `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
 type Age = { over: bool, clears: bool }
 
 /// Applies failure-timeout to an entry. It expires only once the whole fail count has. With fencing and a reconnect_interval, a
@@ -188,22 +188,22 @@ fn begun(given: Reading, o: Outcome): Reading {
     None => false
   }
   if newer { return given }
-  var reading = given
+  var replay = given
   if o.task == "start" {
-    reading := running(reading)
-    reading.work.resources[given.r].starting := true
+    replay := running(replay)
+    replay.work.resources[given.r].starting := true
   }
-  if o.task == "promote" { reading := withRole(reading, promoted) }
+  if o.task == "promote" { replay := withRole(replay, promoted) }
   match hostNamed(given.work, o.target) {
     // The source is unclean, so the migration's result will never be known: stop the resource on the target.
-    Some(t) where o.task == "migrate_to" and given.work.hosts[given.h].unclean => reading.work :=
-      act(reading.work, given.r, plain(Stop), Some(t), false).work
-    _ => ignore "it will be heard of"
+    Some(t) where o.task == "migrate_to" and given.work.hosts[given.h].unclean => replay.work :=
+      act(replay.work, given.r, plain(Stop), Some(t), false).work
+    _ => ignore "the result of the operation will be reported"
   }
-  if reading.work.resources[given.r].pendingAt == None and not isProbe(o) {
-    reading.work.resources[given.r].pendingAt := Some(given.h)
+  if replay.work.resources[given.r].pendingAt == None and not isProbe(o) {
+    replay.work.resources[given.r].pendingAt := Some(given.h)
   }
-  return reading
+  return replay
 }
 
 /// Applies a successful operation.
@@ -226,10 +226,10 @@ fn succeeded(given: Reading, o: Outcome, code: int): Reading {
   }
 }
 
-/// Cancels the recovery from an earlier failure after a success. The remedies stop, ban, standby and fence remain in force.
+/// Cancels the recovery from an earlier failure after a success. The on-fail values stop, ban, standby and fence remain in force.
 fn forgiven(given: Reading): Reading {
-  let remedy = given.remedy
-  if remedy == "stop" or remedy == "ban" or remedy == "standby" or remedy == "fence" {
+  let onFail = given.remedy
+  if onFail == "stop" or onFail == "ban" or onFail == "standby" or onFail == "fence" {
     return given
   }
   var work = given.work
@@ -251,61 +251,61 @@ fn withoutConnection(given: Reading): Reading {
 /// fatal error bans it from all nodes.
 fn failed(given: Reading, o: Outcome, status: int, code: int): Reading {
   if status == unconnected { return failed(withoutConnection(given), o, 4, code) }
-  let remedy = remedyOf(given.work, given.r, o.task, o.interval)
+  let onFail = remedyOf(given.work, given.r, o.task, o.interval)
   // A failed stop inside a container counts as done, because the container is restarted.
-  let stopsWithContainer = remedy == "container" and o.task == "stop"
-  if (remedy == "ignore" or stopsWithContainer) and status != absent {
-    var reading = succeeded(given, o, o.expected)
-    reading.work.resources[given.r].ignoresFailures := true
-    if stopsWithContainer and severity(reading.remedy) <= severity("restart") {
-      reading.remedy := remedy
+  let stopsWithContainer = onFail == "container" and o.task == "stop"
+  if (onFail == "ignore" or stopsWithContainer) and status != absent {
+    var replay = succeeded(given, o, o.expected)
+    replay.work.resources[given.r].ignoresFailures := true
+    if stopsWithContainer and severity(replay.remedy) <= severity("restart") {
+      replay.remedy := onFail
     }
-    return reading
+    return replay
   }
-  var reading = withFailure(given, o, code, remedy)
-  let banned = isAnonymousTop(reading.work, given.r)
-  if status == absent and remedy == "ignore" { reading.remedy := "ban" }
+  var replay = withFailure(given, o, code, onFail)
+  let banned = isAnonymousTop(replay.work, given.r)
+  if status == absent and onFail == "ignore" { replay.remedy := "ban" }
   if status == hard or status == absent {
-    prefer(reading.work, banned, Some(given.h), -infinity, "it cannot work there")
+    prefer(replay.work, banned, Some(given.h), -infinity, "it cannot work there")
   }
-  if status == fatal { prefer(reading.work, banned, None, -infinity, "it is configured wrongly") }
-  return reading
+  if status == fatal { prefer(replay.work, banned, None, -infinity, "it is configured wrongly") }
+  return replay
 }
 
-/// Records a failure and its remedy, and sets the current and next role accordingly. A failed stop bans the resource from the
+/// Records a failure and its on-fail value, and sets the current and next role accordingly. A failed stop bans the resource from the
 /// node.
-fn withFailure(given: Reading, o: Outcome, code: int, remedy: text): Reading {
-  var reading = given with {
+fn withFailure(given: Reading, o: Outcome, code: int, onFail: text): Reading {
+  var replay = given with {
     failure: Some(o),
-    remedy: if severity(given.remedy) < severity(remedy) then remedy else given.remedy
+    remedy: if severity(given.remedy) < severity(onFail) then onFail else given.remedy
   }
   let r = given.r
   match o.task {
-    "stop" => prefer(reading.work, r, Some(given.h), -infinity, "a stop failed there")
-    "migrate_to" => leftOver(reading.work, r, given.h, o)
-    "migrate_from" => leftOver(reading.work, r, given.h, o)
-    "promote" => reading := withRole(reading, promoted)
+    "stop" => prefer(replay.work, r, Some(given.h), -infinity, "a stop failed there")
+    "migrate_to" => leftOver(replay.work, r, given.h, o)
+    "migrate_from" => leftOver(replay.work, r, given.h, o)
+    "promote" => replay := withRole(replay, promoted)
     "demote" => {
-      reading := withRole(
-        reading,
-        if remedy == "block" then promoted else if code == notRunning then stopped else unpromoted
+      replay := withRole(
+        replay,
+        if onFail == "block" then promoted else if code == notRunning then stopped else unpromoted
       )
-      if remedy == "block" { reading.work.resources[r].next := stopped }
+      if onFail == "block" { replay.work.resources[r].next := stopped }
     }
-    _ => ignore "its role stays"
+    _ => ignore "the task implies no particular role"
   }
   if isProbe(o) and code == notInstalled {
-    reading := withRole(reading, stopped)
-  } else if reading.work.resources[r].role < started {
-    reading := running(reading)
+    replay := withRole(replay, stopped)
+  } else if replay.work.resources[r].role < started {
+    replay := running(replay)
   }
-  let pauses = remedy == "reset" and reading.work.resources[r].pause > 0
-  let after = if pauses then stopped else roleAfter(o.task, remedy)
-  if after != started and reading.work.resources[r].next < after {
-    reading.work.resources[r].next := after
+  let pauses = onFail == "reset" and replay.work.resources[r].pause > 0
+  let after = if pauses then stopped else roleAfter(o.task, onFail)
+  if after != started and replay.work.resources[r].next < after {
+    replay.work.resources[r].next := after
   }
   if after == stopped {
-    reading.work := forbid(reading.work, isAnonymousTop(reading.work, r), "it failed, and on-fail says to stop")
+    replay.work := forbid(replay.work, isAnonymousTop(replay.work, r), "it failed, and on-fail says to stop")
   }
-  return reading
+  return replay
 }

@@ -1,4 +1,4 @@
-/// Carries out the recovery that on-fail prescribes for a failure found in history (a "remedy", see failures.mu), and marks for
+/// Carries out the recovery that on-fail prescribes for a failure found in history (see unpack/failures.mu), and marks for
 /// fencing the offline nodes on which resources are still active.
 
 use policy/actions/actions: act, plain
@@ -7,9 +7,9 @@ use policy/unpack/remotes: lost
 use policy/scores: infinity
 use policy/state: Work, stopped
 
-/// Applies a remedy to resource `r` on node `h`. `isActive` means that history shows it as active there.
-fn remedied(inout work: Work, r: int, h: int, remedy: text, isActive: bool) {
-  match remedy {
+/// Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there.
+fn remedied(inout work: Work, r: int, h: int, onFail: text, isActive: bool) {
+  match onFail {
     "demote" => {
       work.resources[r].failed := true
       work := act(work, r, plain(Demote), Some(h), false).work

@@ -37,9 +37,9 @@ fn reached(given: Work, h: int): Work = match given.hosts[h].connection {
 
 /// A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
 /// if its container has failed or its connection runs on a lost node.
-fn byConnection(work: Work, host: Host, connection: Resource): Host {
+fn byConnection(work: Work, node: Host, connection: Resource): Host {
   let up = connection.role == started
-  let seen = host with { online: host.online or up, shutdown: host.shutdown or up and connection.next == stopped }
+  let seen = node with { online: node.online or up, shutdown: node.shutdown or up and connection.next == stopped }
   let inside = match connection.container {
     Some(c) => [work.resources[c]]
     None => []
@@ -58,25 +58,25 @@ fn byConnection(work: Work, host: Host, connection: Resource): Host {
 
 /// Marks a remote or guest node as seen, and applies its attributes. An unmanaged connection puts the node in maintenance.
 fn heard(given: Work, h: int): Work {
-  let host = given.hosts[h]
-  let managed = match host.connection {
+  let node = given.hosts[h]
+  let managed = match node.connection {
     Some(r) => given.resources[r].managed
     None => true
   }
-  let clean = if host.renewed then host else host with { unclean: false, heard: true }
+  let clean = if node.renewed then node else node with { unclean: false, heard: true }
   return withHost(
     given,
     h,
     clean with {
-      shutdown: host.shutdown or word(host.attributes, "shutdown", "0") != "0",
-      standby: truth(host.attributes, "standby", false),
-      maintained: word(host.attributes, "#maintained", "0") > "0",
-      maintenance: truth(host.attributes, "maintenance", false) or not managed
+      shutdown: node.shutdown or word(node.attributes, "shutdown", "0") != "0",
+      standby: truth(node.attributes, "standby", false),
+      maintained: word(node.attributes, "#maintained", "0") > "0",
+      maintenance: truth(node.attributes, "maintenance", false) or not managed
     }
   )
 }
 
-fn withHost(inout work: Work, h: int, host: Host) { work.hosts[h] := host }
+fn withHost(inout work: Work, h: int, node: Host) { work.hosts[h] := node }
 
 /// Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
 fn withConnections(given: Work, unread: list<int>): Work {
@@ -133,8 +133,8 @@ fn lost(given: Work, h: int, cause: Cause): Work {
       }
     }
     None => {
-      let host = work.hosts[h]
-      if host.cause == None and (host.reach == Remote or not host.unclean) {
+      let node = work.hosts[h]
+      if node.cause == None and (node.reach == Remote or not node.unclean) {
         work.hosts[h].cause := Some(cause)
         work.losses := append(work.losses, h)
       }
@@ -187,6 +187,6 @@ fn connected(given: Work, r: int): Work = match given.resources[r].connects {
   Some(h) => withHost(given, h, expected(given.hosts[h], given.resources[r]))
 }
 
-fn expected(host: Host, connection: Resource): Host =
-  if connection.place == None or connection.next == stopped then host with { shutdown: true }
-  else host with { online: true, unclean: host.unclean and host.heard }
+fn expected(node: Host, connection: Resource): Host =
+  if connection.place == None or connection.next == stopped then node with { shutdown: true }
+  else node with { online: true, unclean: node.unclean and node.heard }

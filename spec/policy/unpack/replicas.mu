@@ -43,10 +43,10 @@ fn withReplicas(given: Work, bundle: int): Work {
 fn partOf(meta: map<text, Value>): text = word(meta, "#part", "")
 
 /// Restricts a bundled instance, and its probes, to its own bundle node.
-fn onlyThere(inout work: Work, instance: int?, host: int?) {
-  if instance == None or host == None { return }
+fn onlyThere(inout work: Work, instance: int?, node: int?) {
+  if instance == None or node == None { return }
   let i = instance ?? 0
-  let there = host ?? 0
+  let there = node ?? 0
   work.resources[i].exclusive := true
   work.resources[i].discovery[there] := Exclusive
   work.resources[i].scores := [if h == there then Some(500) else None for h in indices(work.hosts)]

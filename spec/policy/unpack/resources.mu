@@ -120,9 +120,9 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
     discovery: {},
     // A guest's connection follows its container, so it is allowed everywhere even in an opt-in cluster.
     scores: [
-      if host.closed or "#former" in host.attributes or not options.symmetric and (connects == None or remote) then None
-      else Some(host.score)
-      for host in work.hosts
+      if node.closed or "#former" in node.attributes or not options.symmetric and (connects == None or remote) then None
+      else Some(node.score)
+      for node in work.hosts
     ],
     counts: nothing,
     place: None,
@@ -145,9 +145,9 @@ fn numberOf(value: Value?): int? = match value {
 fn withContainers(given: Work): Work {
   var work = given
   for r in indices(given.resources) {
-    let place = numberOf(get(given.resources[r].meta, "#container"))
-    if place != None and given.resources[r].members == [] {
-      for c in given.namesakes[place ?? 0] {
+    let containerEntry = numberOf(get(given.resources[r].meta, "#container"))
+    if containerEntry != None and given.resources[r].members == [] {
+      for c in given.namesakes[containerEntry ?? 0] {
         if c != r {
           work.resources[r].container := Some(c)
           work.resources[c].contents := append(work.resources[c].contents, r)
@@ -162,19 +162,19 @@ fn thresholdOf(given: int): int = if given < 0 then infinity else given
 
 /// The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults.
 fn metaOf(work: Work, entry: ResourceEntry, parent: int?): map<text, Value> {
-  let about = nobody with { class: entry.class, provider: entry.provider, type: entry.type }
+  let context = nobody with { class: entry.class, provider: entry.provider, type: entry.type }
   let inherited = match parent {
     Some(p) => work.resources[p].meta
     None => {}
   }
-  var own = merged(entry.meta, about)
-  var above = entry.parent
-  while above != None limit 10 {
-    let e = work.cib.resources[above ?? 0]
-    own := merged(e.meta, about) + own
-    above := e.parent
+  var own = merged(entry.meta, context)
+  var ancestor = entry.parent
+  while ancestor != None limit 10 {
+    let e = work.cib.resources[ancestor ?? 0]
+    own := merged(e.meta, context) + own
+    ancestor := e.parent
   }
-  return inherited + merged(work.cib.resourceDefaults, about) + own
+  return inherited + merged(work.cib.resourceDefaults, context) + own
 }
 
 /// Whether a clone is globally unique. The default is true if clone-node-max is above 1.
