@@ -77,9 +77,9 @@ import {
  * member multicasts only its own attributes (`AttributesOf`), which it holds only in memory. No peer can therefore restore a promotion
  * score from before a restart. A node that returns from fabric fencing loses its attributes.
  *
- * cluster/models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
- * a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that dampened values
- * are eventually written (`written`, in `AttributeDampened`).
+ * cluster/models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score
+ * from before a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that
+ * dampened values are eventually written (`written`, in `AttributeDampened`).
  */
 
 const file = 'spec/cluster/attributes.mu'
@@ -237,7 +237,7 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
     .with('Announced', () => onlyFor(
       'word',
       ['AttributesOf', 'AttributeSet', 'AttributeFlush', 'Fenced'],
-      'it is for another machine, or of an earlier ring',
+      'the message is for another machine, or from an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
     .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
@@ -286,11 +286,11 @@ function onSynchronized(x: AttributesWork): void {
 }
 
 /** spec/cluster/attributes.mu:95 */
-function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void {
+function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
-    if (word.kind === 'AttributesOf') {
-      const { ring, snapshot } = word
+    if (msg.kind === 'AttributesOf') {
+      const { ring, snapshot } = msg
       if (x.asked(32, same(ring, state.attributeRing))) {
         state.snapshots = x.wrote(33, put(state.snapshots, from2, snapshot))
         if (x.asked(34, subset(state.holders, keysOf(state.snapshots)))) {
@@ -299,8 +299,8 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
         break matched
       }
     }
-    if (word.kind === 'AttributeSet') {
-      const { ring: ring2, id, update, since } = word
+    if (msg.kind === 'AttributeSet') {
+      const { ring: ring2, id, update, since } = msg
       if (x.asked(35, same(ring2, state.attributeRing))) {
         const result = apply(x, update, update.node === from2 || get(state.incarnations, update.node) === since)
         if (x.asked(36, from2 === self && has(keysOf(state.updates), id))) {
@@ -309,22 +309,22 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
         break matched
       }
     }
-    if (word.kind === 'AttributeFlush') {
-      const { ring: ring3, name: name2 } = word
+    if (msg.kind === 'AttributeFlush') {
+      const { ring: ring3, name: name2 } = msg
       if (x.asked(37, same(ring3, state.attributeRing))) {
         flush(x, name2)
         break matched
       }
     }
-    if (word.kind === 'Fenced') {
-      const { node, done: done2 } = word
+    if (msg.kind === 'Fenced') {
+      const { node, done: done2 } = msg
       if (x.asked(38, done2)) {
         noteFenced(x, node)
         break matched
       }
     }
     {
-      x.ignore('it is for another machine, or of an earlier ring')
+      x.ignore('the message is for another machine, or from an earlier ring')
       break matched
     }
   }
@@ -333,10 +333,10 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
 /** spec/cluster/attributes.mu:111 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
-  if (!x.asked(39, order.kind === 'ConfirmFenced')) return x.refuse(39) // it is no fencing
+  if (!x.asked(39, order.kind === 'ConfirmFenced')) return x.refuse(39) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node } = order
-    if (!x.asked(40, !has(state.holders, node))) return x.refuse(40) // it is no fencing
+    if (!x.asked(40, !has(state.holders, node))) return x.refuse(40) // the input does not report a fenced node
     noteFenced(x, node)
   } else {}
 }
@@ -362,7 +362,7 @@ function onWithdrawUpdate(x: AttributesWork, { id }: WithdrawUpdate): void {
 /** spec/cluster/attributes.mu:176 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
-  // the first member says it, if need be on the next ring
+  // only the member with the lowest id sends this, once all snapshots have arrived
   if (!x.asked(44, state.phase === 'Sharing' && self === min(state.holders, '177:39'))) return x.refuse(44)
   x.emit(Announce$({
     kind: 'Announce',
@@ -511,7 +511,7 @@ function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): voi
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:182)
+ * (spec/cluster/attributes.mu:183)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -533,9 +533,9 @@ function flush(x: AttributesWork, name2: string): void {
               state.table,
               n,
               put(
-                valueAt(state.table, n, '187:40'),
+                valueAt(state.table, n, '188:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '187:40'), name2, '187:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '188:40'), name2, '188:40'), { written: a.current }),
               ),
             ),
           )
@@ -543,7 +543,7 @@ function flush(x: AttributesWork, name2: string): void {
         }
       }
       {
-        // it has nothing for the scheduler
+        // the attribute is unset or private on this node
         break matched
       }
     }
@@ -551,7 +551,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:195) */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:196) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -585,10 +585,10 @@ const sites: readonly Site[] = [
   /* 17 */ { kind: 'if', file, line: 161, column: 8, text: 'delay == 0s or attribute.private' },
   /* 18 */ { kind: 'when', file, line: 173, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
   /* 19 */ { kind: 'if', file, line: 174, column: 8, text: 'not armed(dampening(name))' },
-  /* 20 */ { kind: 'where', file, line: 186, column: 23, text: 'a.current == None' },
-  /* 21 */ { kind: 'assign', file, line: 186, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 22 */ { kind: 'where', file, line: 187, column: 23, text: 'not a.private' },
-  /* 23 */ { kind: 'assign', file, line: 187, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 20 */ { kind: 'where', file, line: 187, column: 23, text: 'a.current == None' },
+  /* 21 */ { kind: 'assign', file, line: 187, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 22 */ { kind: 'where', file, line: 188, column: 23, text: 'not a.private' },
+  /* 23 */ { kind: 'assign', file, line: 188, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
   /* 24 */ { kind: 'assign', file, line: 57, column: 21, text: 'become Collecting', field: 'phase' },
   /* 25 */ { kind: 'assign', file, line: 59, column: 5, text: 'become Collecting', field: 'phase' },
   /* 26 */ { kind: 'assign', file, line: 60, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
@@ -604,12 +604,12 @@ const sites: readonly Site[] = [
   /* 36 */ { kind: 'if', file, line: 103, column: 12, text: 'from == self and id in keys(updates)' },
   /* 37 */ { kind: 'where', file, line: 105, column: 40, text: 'ring == attributeRing' },
   /* 38 */ { kind: 'where', file, line: 106, column: 35, text: 'done' },
-  /* 39 */ { kind: 'when', file, line: 112, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'it is no fencing' },
-  /* 40 */ { kind: 'when', file, line: 112, column: 43, text: 'node not in holders', reason: 'it is no fencing' },
+  /* 39 */ { kind: 'when', file, line: 112, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
+  /* 40 */ { kind: 'when', file, line: 112, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
   /* 41 */ { kind: 'assign', file, line: 128, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
   /* 42 */ { kind: 'if', file, line: 129, column: 8, text: 'phase == Sharing' },
   /* 43 */ { kind: 'assign', file, line: 131, column: 27, text: 'updates := updates - { id }', field: 'updates' },
-  /* 44 */ { kind: 'when', file, line: 177, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
+  /* 44 */ { kind: 'when', file, line: 177, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f0f0717c8747fc29cab230981ff9df7599f42d0d2d2a50f944ead21578271fb8',
+  hash: 'd23574146d42c26da510342ddd2a31052bacd3361fcd44c236529848e1532bc3',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -11,8 +11,8 @@ import type { Cib, NodeEntry, Ticket } from '../policy/cib.ts'
 import type { Work_ } from '../policy/state.ts'
 
 /**
- * What a node that shuts down cleanly leaves behind, for the ticket member on its machine. That member can no longer ask the cluster,
- * and must not let a lease expire while resources stay active that depend on it.
+ * Describes the resources that remain after a node's clean shutdown, for the ticket member on the same machine. That member can no
+ * longer ask the cluster, and must not let a lease expire while resources that depend on it stay active.
  */
 
 const file = 'spec/cluster/departure.mu'

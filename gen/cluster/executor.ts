@@ -75,7 +75,7 @@ import { type Notice, NoticeShape, givenUp, noticesOn } from '../cluster/recover
  * runs settling stops (see `cluster/recovery`). It sends no messages.
  *
  * The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
- * agent (`Run`). The result (`Ended`) goes back to the controller as `Finished`.
+ * agent (`RunAgent`). The result (`AgentExited`) goes back to the controller as `Finished`.
  *
  * Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
  * (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
@@ -258,7 +258,7 @@ function onAgain(x: ExecutorWork, { job }: Again): void {
 /** spec/cluster/executor.mu:87 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
-  if (!x.asked(20, has_(state.running, job))) return x.refuse(20) // nobody asked for it
+  if (!x.asked(20, has_(state.running, job))) return x.refuse(20) // the operation is not running
   state.running = x.wrote(21, minus(state.running, job))
   concluded(x, job, ending)
   report(x, job, ending)
@@ -288,14 +288,14 @@ function onDrain(x: ExecutorWork): void {
 /** spec/cluster/executor.mu:122 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
-  if (!x.asked(25, promises(x, job))) return x.refuse(25) // it was promised nothing
+  if (!x.asked(25, promises(x, job))) return x.refuse(25) // the stop announced no local restart
   state.promised = x.wrote(26, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
 /** Cancels recurring operations. (spec/cluster/executor.mu:68) */
-function rest(x: ExecutorWork, those: List<Job>): void {
+function rest(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
-  for (const job of those.items) {
+  for (const job of jobs.items) {
     x.cancel(again(job))
     state.recurring = x.wrote(0, minus(state.recurring, job))
     state.queue = x.wrote(1, minus(state.queue, job))
@@ -319,7 +319,7 @@ function run(x: ExecutorWork, job: Job): void {
  */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
-  if (!x.asked(5, job.task !== 'settle')) return // even its failure changes nothing
+  if (!x.asked(5, job.task !== 'settle')) return // the result of a settling stop is not recorded
   if (!x.asked(6, job.interval === 0 || has_(state.recurring, job))) return // it was cancelled meanwhile
   if (x.asked(7, job.interval > 0)) {
     x.arm(again(job), delay(int(job.interval * 1, '103:46'), '103:27'))
@@ -361,11 +361,11 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
 }
 
 /**
- * Whether the running operation `way` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
+ * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
  * (spec/cluster/executor.mu:85)
  */
-function gives(way: Job, next: Job): boolean {
-  return way.interval > 0 && among<string>(next.task, 'stop', 'demote')
+function gives(current: Job, next: Job): boolean {
+  return current.interval > 0 && among<string>(next.task, 'stop', 'demote')
 }
 
 /** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:120) */
@@ -385,7 +385,7 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'if', file, line: 77, column: 8, text: 'exists j in beside(running, job): not gives(j, job)' },
   /* 3 */ { kind: 'assign', file, line: 78, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
   /* 4 */ { kind: 'assign', file, line: 80, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 101, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
+  /* 5 */ { kind: 'when', file, line: 101, column: 10, text: 'job.task != "settle"', reason: 'the result of a settling stop is not recorded' },
   /* 6 */ { kind: 'when', file, line: 102, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
   /* 7 */ { kind: 'if', file, line: 103, column: 8, text: 'job.interval > 0' },
   /* 8 */ { kind: 'when', file, line: 112, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
@@ -400,12 +400,12 @@ const sites: readonly Site[] = [
   /* 17 */ { kind: 'if', file, line: 55, column: 8, text: 'job.interval > 0' },
   /* 18 */ { kind: 'assign', file, line: 56, column: 7, text: 'recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))', field: 'recurring' },
   /* 19 */ { kind: 'if', file, line: 57, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
-  /* 20 */ { kind: 'when', file, line: 88, column: 10, text: 'has(running, job)', reason: 'nobody asked for it' },
+  /* 20 */ { kind: 'when', file, line: 88, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
   /* 21 */ { kind: 'assign', file, line: 89, column: 5, text: 'running := minus(running, job)', field: 'running' },
   /* 22 */ { kind: 'where', file, line: 92, column: 52, text: 'beside(running, job) == []' },
   /* 23 */ { kind: 'assign', file, line: 93, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
   /* 24 */ { kind: 'assign', file, line: 108, column: 5, text: 'draining := true', field: 'draining' },
-  /* 25 */ { kind: 'when', file, line: 123, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
+  /* 25 */ { kind: 'when', file, line: 123, column: 10, text: 'promises(job)', reason: 'the stop announced no local restart' },
   /* 26 */ { kind: 'assign', file, line: 124, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
@@ -436,7 +436,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '46def4ab192213ea842045df6a6625d2a663fec2a3a0c9669b0926f5b9666e6b',
+  hash: '191039b8b5a8f964c7951e149c495152a4763e59d70a4b4b378d0f9269b74616',
   config: settings.fields,
   phases: [],
   state: rules.state,

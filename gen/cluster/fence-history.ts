@@ -54,7 +54,7 @@ import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../tot
  * The fencing history, as in `stonith_admin --history`, and the answers to operators' fencing requests.
  *
  * The node that executed a fencing multicasts the result (`FencingEnded`). On each new ring, the members multicast and merge their
- * histories (`KnowsFencings`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
+ * histories (`FenceHistorySync`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
  * (cluster/models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
  * (`bounded`).
  */
@@ -178,7 +178,7 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .with('Announced', () => onlyFor(
       'word',
       ['KnowsFencings', 'FencingEnded'],
-      'it is for another machine',
+      'the message is for another machine',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
     .otherwise(() => ignoring('not handled here'))
@@ -242,44 +242,46 @@ function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: Fencing
 /** spec/cluster/fence-history.mu:66 */
 function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   const { self } = x
-  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // it is no result of this node
+  // the request is not a fencing confirmation made on this node
+  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14)
   if (order.kind === 'ConfirmFenced') {
     const { node } = order
-    if (!x.asked(15, from2 === self)) return x.refuse(15) // it is no result of this node
+    // the request is not a fencing confirmation made on this node
+    if (!x.asked(15, from2 === self)) return x.refuse(15)
     record(x, node, 'off', self, 'ByOperator', true)
   } else {}
 }
 
 /**
  * The event is added locally at once, because the multicast may be lost in a membership change.
- * (spec/cluster/fence-history.mu:87)
+ * (spec/cluster/fence-history.mu:88)
  */
 function onEventDated(x: FenceHistoryWork, { event }: EventDated): void {
   mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
   x.emit(Announce$({ kind: 'Announce', word: FencingEnded$({ kind: 'FencingEnded', event }) }))
 }
 
-/** spec/cluster/fence-history.mu:92 */
-function onAnnounced(x: FenceHistoryWork, { word }: Announced): void {
+/** spec/cluster/fence-history.mu:93 */
+function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   const { state } = x
-  if (word.kind === 'KnowsFencings') {
-    const { events: theirs } = word
+  if (msg.kind === 'KnowsFencings') {
+    const { events: theirs } = msg
     mergeOfFenceHistory(x, theirs)
-  } else if (word.kind === 'FencingEnded') {
-    const { event } = word
+  } else if (msg.kind === 'FencingEnded') {
+    const { event } = msg
     mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
-    if (!x.asked(16, event.action !== 'on')) return x.refuse(16) // nobody orders unfencing
+    if (!x.asked(16, event.action !== 'on')) return x.refuse(16) // operators do not request unfencing
     if (x.asked(17, event.done)) {
       state.origins = x.wrote(18, dropKeys(state.origins, setOf<NodeId>([event.target])))
     }
     const undone = event.action === 'reboot' && get(state.awaited, event.target) === 'off'
     conclude(x, event.target, !event.done ? 'AllFailed' : undone ? 'Rebooted' : 'AsOrdered')
   } else {
-    x.ignore('it is for another machine')
+    x.ignore('the message is for another machine')
   }
 }
 
-/** spec/cluster/fence-history.mu:71 */
+/** spec/cluster/fence-history.mu:72 */
 function record(
   x: FenceHistoryWork,
   target: NodeId,
@@ -290,8 +292,8 @@ function record(
 ): void {
   const { self, state } = x
   const number2 = int(
-    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '72:18') + 1,
-    '72:18',
+    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '73:18') + 1,
+    '73:18',
   )
   x.emit(DateEvent$({
     kind: 'DateEvent',
@@ -299,17 +301,17 @@ function record(
   }))
 }
 
-/** spec/cluster/fence-history.mu:106 */
+/** spec/cluster/fence-history.mu:107 */
 function mergeOfFenceHistory(x: FenceHistoryWork, more: SortedSet<FenceEvent>): void {
   const { config, state } = x
   if (!x.asked(0, !subset(more, state.events))) return // nothing is new
   state.events = x.wrote(1, retained(union(state.events, more), config.most))
 }
 
-/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:111) */
+/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:112) */
 function conclude(x: FenceHistoryWork, node: NodeId, outcome: FenceOutcome): void {
   const { state } = x
-  if (!x.asked(2, has(keysOf(state.awaited), node))) return // nobody waits here
+  if (!x.asked(2, has(keysOf(state.awaited), node))) return // no operator on this node waits for the result
   state.awaited = x.wrote(3, dropKeys(state.awaited, setOf<NodeId>([node])))
   x.emit(FenceAnswer$({ kind: 'FenceAnswer', node, outcome }))
 }
@@ -325,10 +327,10 @@ const settings: Settings<FenceHistoryConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 107, column: 10, text: 'not more subset events', reason: 'nothing is new' },
-  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
-  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'node in keys(awaited)', reason: 'nobody waits here' },
-  /* 3 */ { kind: 'assign', file, line: 113, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'when', file, line: 108, column: 10, text: 'not more subset events', reason: 'nothing is new' },
+  /* 1 */ { kind: 'assign', file, line: 109, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
+  /* 2 */ { kind: 'when', file, line: 113, column: 10, text: 'node in keys(awaited)', reason: 'no operator on this node waits for the result' },
+  /* 3 */ { kind: 'assign', file, line: 114, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
   /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'origins := origins - members', field: 'origins' },
   /* 5 */ { kind: 'if', file, line: 45, column: 8, text: 'events != {}' },
   /* 6 */ { kind: 'assign', file, line: 49, column: 5, text: 'origins[node] := origin', field: 'origins' },
@@ -339,11 +341,11 @@ const sites: readonly Site[] = [
   /* 11 */ { kind: 'if', file, line: 56, column: 8, text: 'selfReset in succeeded' },
   /* 12 */ { kind: 'if', file, line: 63, column: 8, text: 'fencers[0] == self' },
   /* 13 */ { kind: 'assign', file, line: 64, column: 5, text: 'origins := origins - { node }', field: 'origins' },
-  /* 14 */ { kind: 'when', file, line: 67, column: 10, text: 'order is ConfirmFenced(node) and from == self', reason: 'it is no result of this node' },
-  /* 15 */ { kind: 'when', file, line: 67, column: 43, text: 'from == self', reason: 'it is no result of this node' },
-  /* 16 */ { kind: 'when', file, line: 97, column: 14, text: 'event.action != "on"', reason: 'nobody orders unfencing' },
-  /* 17 */ { kind: 'if', file, line: 98, column: 12, text: 'event.done' },
-  /* 18 */ { kind: 'assign', file, line: 98, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
+  /* 14 */ { kind: 'when', file, line: 67, column: 10, text: 'order is ConfirmFenced(node) and from == self', reason: 'the request is not a fencing confirmation made on this node' },
+  /* 15 */ { kind: 'when', file, line: 67, column: 43, text: 'from == self', reason: 'the request is not a fencing confirmation made on this node' },
+  /* 16 */ { kind: 'when', file, line: 98, column: 14, text: 'event.action != "on"', reason: 'operators do not request unfencing' },
+  /* 17 */ { kind: 'if', file, line: 99, column: 12, text: 'event.done' },
+  /* 18 */ { kind: 'assign', file, line: 99, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
 ]
 
 const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
@@ -367,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '34211dfce4da3af6905bdbc0fa177d8215cbe2b920d82b09f84672c3145a6fb1',
+  hash: 'f76f3efced47ed4c5b2a7ff61e338e6578f8646e48ab85c15d02aa38025b2bff',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -123,7 +123,7 @@ export function usersOf(work: Work_, name2: string): SortedSet<number> {
   if (itemAt(work.resources, r, '26:6').target === stopped) {
     return emptySet<number>()
   }
-  const spots = new List<Spot>(
+  const locations = new List<Spot>(
     work.locations.items.filter(
       l => has(
         lineage(work.cib, itemAt(work.resources, r, '30:65').entry),
@@ -133,8 +133,8 @@ export function usersOf(work: Work_, name2: string): SortedSet<number> {
   )
   return setOf<number>(
     indices(work.hosts).items.filter(
-      h => (work.options.symmetric || spots.items.some(l2 => itemAt(l2.scores, h, '35:57') !== null)) &&
-        sum(spots.items.map(l3 => itemAt(l3.scores, h, '36:16') ?? 0), '36:11') >= 0
+      h => (work.options.symmetric || locations.items.some(l2 => itemAt(l2.scores, h, '35:61') !== null)) &&
+        sum(locations.items.map(l3 => itemAt(l3.scores, h, '36:16') ?? 0), '36:11') >= 0
     ),
   )
 }

@@ -73,8 +73,8 @@ import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types
  * passes the request to its `Fencer`, and multicasts the result (`Fenced` or `Unfenced`). All members see a failure at the same point
  * of the total order, and the next one takes over. When all have failed, the round restarts after a pause.
  *
- * `ClusterOneFencer` (cluster/models/combined-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
- * `ClusterSplitLevel` checks the same for a level of two devices.
+ * `ClusterOneFencer` (cluster/models/combined-faults) checks that resources recover although a member cannot reach the device
+ * (`recovers`), and `ClusterSplitLevel` checks the same for a level of two devices.
  */
 
 const file = 'spec/cluster/fence-scheduler.mu'
@@ -207,7 +207,7 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .with('Announced', () => onlyFor(
       'word',
       ['Fenced', 'Unfenced', 'Brings'],
-      'it is for another machine',
+      'the message is for another machine',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
     .otherwise(() => ignoring('not handled here'))
@@ -267,33 +267,33 @@ function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succe
 }
 
 /** spec/cluster/fence-scheduler.mu:113 */
-function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): void {
+function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
-    if (word.kind === 'Fenced') {
-      const { node, done: done2, succeeded } = word
+    if (msg.kind === 'Fenced') {
+      const { node, done: done2, succeeded } = msg
       if (x.asked(21, !done2)) {
         passOn(x, node, from2, succeeded)
         break matched
       }
     }
-    if (word.kind === 'Fenced') {
-      const { node: node2 } = word
+    if (msg.kind === 'Fenced') {
+      const { node: node2 } = msg
       if (x.asked(22, has(keysOf(state.ordered), node2))) {
         state.needed = x.wrote(23, dropKeys(state.needed, setOf<NodeId>([node2])))
         endOrder(x, node2)
         break matched
       }
     }
-    if (word.kind === 'Unfenced') {
-      const { node: node3, done: done3 } = word
+    if (msg.kind === 'Unfenced') {
+      const { node: node3, done: done3 } = msg
       if (x.asked(24, !done3)) {
         passOn(x, node3, from2, emptySet<Call>())
         break matched
       }
     }
-    if (word.kind === 'Brings') {
-      const { ring, report } = word
+    if (msg.kind === 'Brings') {
+      const { ring, report } = msg
       if (x.asked(25, same(ring, state.formed))) {
         x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
         state.incarnations = x.wrote(26, put(state.incarnations, from2, report.since))
@@ -301,7 +301,7 @@ function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): v
       }
     }
     {
-      x.ignore('it is for another machine')
+      x.ignore('the message is for another machine')
       break matched
     }
   }
@@ -368,7 +368,7 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
 /** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:130) */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
-  // it was withdrawn
+  // the request was withdrawn
   if (!x.asked(
     7,
     has(keysOf(state.rotations), node) &&
@@ -432,7 +432,7 @@ const sites: readonly Site[] = [
   /* 4 */ { kind: 'assign', file, line: 87, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
   /* 5 */ { kind: 'assign', file, line: 89, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
   /* 6 */ { kind: 'when', file, line: 102, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 7 */ { kind: 'when', file, line: 131, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
+  /* 7 */ { kind: 'when', file, line: 131, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
   /* 8 */ { kind: 'if', file, line: 137, column: 8, text: 'rest == []' },
   /* 9 */ { kind: 'assign', file, line: 138, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
   /* 10 */ { kind: 'if', file, line: 141, column: 10, text: 'all[0] == self' },
@@ -477,7 +477,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: 'c0c8f5406b602a008ba37973ff2cce3b15111cdc285cb527dc15b31d9014939f',
+  hash: '0b5fffd12d065ca5b9dce00c7eb6083ee9362ea6dc77f422d06cabd6a19e01c8',
   config: settings.fields,
   phases: [],
   state: rules.state,

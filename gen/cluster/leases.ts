@@ -59,12 +59,12 @@ import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
  * died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
  * one cannot bring the grant back.
  *
- * Grants and revocations arrive as requests (`Obey`), and are ordered by their `Place`. On a new ring, the members multicast those
- * that they know (`Holds`), and the latest wins for each ticket. The first member whose timer fires multicasts `Expired`, which
- * revokes that grant on all members. The node that received the request times the lease from then. The others time it from its
- * delivery, which is on the same ring, and so at most one token timeout later.
+ * Grants and revocations arrive as requests (`ApplyRequest`), and are ordered by their `SequenceNumber`. On a new ring, the members
+ * multicast those that they know (`TicketReport`), and the latest wins for each ticket. The first member whose timer fires multicasts
+ * `Expired`, which revokes that grant on all members. The node that received the request times the lease from then. The others time it
+ * from its delivery, which is on the same ring, and so at most one token timeout later.
  *
- * cluster/models/combined-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
+ * cluster/models/leases checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
  * restore a grant (`notRestored`, in `GrantAfterReboot`).
  */
 
@@ -149,14 +149,14 @@ function react(name: string): Reaction<LeasesWork> {
     .with('Announced', () => onlyFor(
       'word',
       ['Holds', 'Expired'],
-      'it is for another machine, or of an earlier ring',
+      'the message is for another machine, or from an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
     .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('Obey', () => onlyFor(
       'order',
       ['LeaseTicket', 'SetTicket'],
-      'it is about no ticket',
+      'the request does not concern a ticket',
       (x, { body }) => onObey(x, body as Obey),
     ))
     .with('expires', () => (x, { body }) => onExpires(x, body as Expires))
@@ -170,7 +170,7 @@ function onRegular(x: LeasesWork, { ring }: Regular): void {
 }
 
 /**
- * `Holds` is sent before the controller's report, so the tickets are known before the first transition.
+ * `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
  * (spec/cluster/leases.mu:39)
  */
 function onSynchronized(x: LeasesWork): void {
@@ -187,25 +187,25 @@ function onSynchronized(x: LeasesWork): void {
 }
 
 /** spec/cluster/leases.mu:48 */
-function onAnnounced(x: LeasesWork, { word }: Announced): void {
+function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
   const { state } = x
   matched: {
-    if (word.kind === 'Holds') {
-      const { ring, grants: theirs, revoked: over } = word
+    if (msg.kind === 'Holds') {
+      const { ring, grants: theirs, revoked: theirRevocations } = msg
       if (x.asked(14, same(ring, state.position.ring))) {
-        mergeOfLeases(x, theirs, over)
+        mergeOfLeases(x, theirs, theirRevocations)
         break matched
       }
     }
-    if (word.kind === 'Expired') {
-      const { ring: ring2, ticket, place } = word
+    if (msg.kind === 'Expired') {
+      const { ring: ring2, ticket, place } = msg
       if (x.asked(15, same(ring2, state.position.ring))) {
         mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, place]]))
         break matched
       }
     }
     {
-      x.ignore('it is for another machine, or of an earlier ring')
+      x.ignore('the message is for another machine, or from an earlier ring')
       break matched
     }
   }
@@ -213,7 +213,7 @@ function onAnnounced(x: LeasesWork, { word }: Announced): void {
 
 /** spec/cluster/leases.mu:73 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
-  if (!x.asked(16, order.kind === 'LeaseTicket')) return x.refuse(16) // it is no lease
+  if (!x.asked(16, order.kind === 'LeaseTicket')) return x.refuse(16) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
     x.arm(expires(ticket), delay(validFor, '75:5'))
@@ -240,7 +240,7 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
       revoke(x, ticket2)
     }
   } else {
-    x.ignore('it is about no ticket')
+    x.ignore('the request does not concern a ticket')
   }
 }
 
@@ -253,15 +253,19 @@ function onExpires(x: LeasesWork, { ticket }: Expires): void {
  * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
  * (spec/cluster/leases.mu:57)
  */
-function mergeOfLeases(x: LeasesWork, theirs: SortedMap<string, Grant>, over: SortedMap<string, Place>): void {
+function mergeOfLeases(
+  x: LeasesWork,
+  theirs: SortedMap<string, Grant>,
+  theirRevocations: SortedMap<string, Place>,
+): void {
   const { state } = x
   state.revocations = x.wrote(
     0,
     merge(
       state.revocations,
       keepPairs(
-        over,
-        (t, p) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '59:89'), p),
+        theirRevocations,
+        (t, p) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '59:101'), p),
       ),
     ),
   )
@@ -323,7 +327,7 @@ function revoke(x: LeasesWork, ticket: string): void {
 /** spec/cluster/leases.mu:109 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
-  // it was revoked, or granted without an end
+  // the ticket was revoked, or granted without expiry
   if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '110:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
@@ -332,7 +336,7 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '112:77').place,
+      place: valueAt(state.held, ticket, '112:76').place,
     }),
   }))
   state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
@@ -353,7 +357,7 @@ const settings: Settings<LeasesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'revocations := revocations + { t: p for t, p in over where t not in keys(revocations) or earlier(revocations[t], p) }', field: 'revocations' },
+  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or earlier(revocations[t], p) }', field: 'revocations' },
   /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) } )', field: 'grants' },
   /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })', field: 'held' },
   /* 3 */ { kind: 'assign', file, line: 65, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
@@ -361,15 +365,15 @@ const sites: readonly Site[] = [
   /* 5 */ { kind: 'assign', file, line: 96, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
   /* 6 */ { kind: 'if', file, line: 102, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
   /* 7 */ { kind: 'assign', file, line: 103, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 8 */ { kind: 'when', file, line: 110, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'it was revoked, or granted without an end' },
+  /* 8 */ { kind: 'when', file, line: 110, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
   /* 9 */ { kind: 'assign', file, line: 113, column: 5, text: 'held := held - { ticket }', field: 'held' },
   /* 10 */ { kind: 'assign', file, line: 36, column: 22, text: 'position := Place(ring: ring, index: 0)', field: 'position' },
   /* 11 */ { kind: 'assign', file, line: 40, column: 5, text: 'grants := {}', field: 'grants' },
   /* 12 */ { kind: 'assign', file, line: 41, column: 5, text: 'revocations := {}', field: 'revocations' },
   /* 13 */ { kind: 'if', file, line: 43, column: 8, text: 'held != {} or revoked != {}' },
-  /* 14 */ { kind: 'where', file, line: 50, column: 39, text: 'ring == position.ring' },
+  /* 14 */ { kind: 'where', file, line: 50, column: 51, text: 'ring == position.ring' },
   /* 15 */ { kind: 'where', file, line: 51, column: 42, text: 'ring == position.ring' },
-  /* 16 */ { kind: 'when', file, line: 74, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'it is no lease' },
+  /* 16 */ { kind: 'when', file, line: 74, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
   /* 17 */ { kind: 'if', file, line: 82, column: 12, text: 'from != self' },
   /* 18 */ { kind: 'if', file, line: 83, column: 12, text: 'not armed(expires(ticket))' },
   /* 19 */ { kind: 'if', file, line: 85, column: 49, text: 'granted' },
@@ -397,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '74ecedd08ab84534db9ef6e37d1030464ccba5975ad296421042dcaad98e3170',
+  hash: '1c88ff84912a6cdda3f22a577683fe5a5466004e218ebfbc9c58c59c6664410b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -243,8 +243,8 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
- * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not record
- * migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:115)
+ * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:115)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {

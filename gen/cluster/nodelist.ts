@@ -41,25 +41,29 @@ import { type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
 /**
- * The nodes of the CIB follow the nodelist of corosync.conf, where that says `dynamic: 1`.
+ * Keeps the CIB's node list equal to the nodelist of corosync.conf, if that file sets `dynamic: 1`.
  *
- * Each node reads its own file, and tells the ring what it lists. All members then decide the same at the same place of the ring's
- * order, so nobody acts for the others, and no death leaves a change half done. A node is added when it is listed and has joined. It
- * is removed when a reload has taken it off the list and it is known to run nothing; never because it is down.
+ * Each node reads its own file, and multicasts the contents (`ShareNodelist`) on each new ring and after each reload. All members then
+ * make the same decision at the same point of the total order (`AmendNodes`). No node acts for the others, so a crash cannot leave a
+ * change half done. A node is added when it is listed and has joined the ring. It is removed when a reload has delisted it and it is
+ * known to run no resources, and never merely because it is down.
+ *
+ * `NodelistEdits` and `NodelistRestarts` (cluster/models/nodelist) check the conditions for adding (`listedAndSeen`) and removing a
+ * node (`onlyByDelisting`, `offlineAndClean`), and that all members decide alike (`decideAlike`).
  */
 
 const file = 'spec/cluster/nodelist.mu'
 const { valueAt } = partialOps(file)
 
 /**
- * What one file says, as a whole and by node id. `version` is `totem.config_version`; no `ids` means no nodelist.
- * (spec/cluster/nodelist.mu:11)
+ * The nodelist of one corosync.conf. `version` is `totem.config_version`. `ids` is empty if the file has no nodelist.
+ * (spec/cluster/nodelist.mu:15)
  */
 export type Listing = Rec & { readonly dynamic: boolean; readonly version: number; readonly ids: SortedSet<NodeId> }
 
 /**
- * What a member tells the ring. `delisted`: nodes that a reload in this life took off its list. `entry`: itself, as a CIB has nodes.
- * (spec/cluster/nodelist.mu:14)
+ * A member's multicast report. `delisted` holds the nodes that a reload has removed from its list since its daemon started. `entry` is
+ * the member's own node entry for the CIB. (spec/cluster/nodelist.mu:19)
  */
 export type Snapshot = Rec & {
   readonly ring: Ring
@@ -69,8 +73,8 @@ export type Snapshot = Rec & {
 }
 
 /**
- * The nodes of the CIB by their names, and those that are away and known to run nothing.
- * (spec/cluster/nodelist.mu:17)
+ * The CIB's view of the nodes. `names` maps their ids to their names. `gone` holds the absent nodes that are known to run no
+ * resources. (spec/cluster/nodelist.mu:23)
  */
 export type Roster = Rec & {
   readonly quorate: boolean
@@ -78,36 +82,42 @@ export type Roster = Rec & {
   readonly gone: SortedSet<NodeId>
 }
 
-/** Why the CIB does not follow the nodelist for a node. (spec/cluster/nodelist.mu:20) */
+/** The reason why a node cannot be added to the CIB or removed from it yet. (spec/cluster/nodelist.mu:26) */
 export type Obstacle = 'Mismatch' | 'Unlisted' | 'NameTaken' | 'StillOnline' | 'Unclean' | 'NotDynamic'
 
-/** From the host: the file was read anew. (spec/cluster/nodelist.mu:23) */
+/** From the runtime: corosync.conf was reloaded. (spec/cluster/nodelist.mu:29) */
 export type Relisted = Rec & { readonly kind: 'Relisted'; readonly listing: Listing; readonly succeeded: boolean }
 
-/** To all members in the ring's order. And back. (spec/cluster/nodelist.mu:25) */
+/**
+ * Multicasts a snapshot in the ring's total order. `NodelistShared` delivers it.
+ * (spec/cluster/nodelist.mu:31)
+ */
 export type ShareNodelist = Rec & { readonly kind: 'ShareNodelist'; readonly snapshot: Snapshot }
 
-/** spec/cluster/nodelist.mu:26 */
+/** spec/cluster/nodelist.mu:32 */
 export type NodelistShared = Rec & {
   readonly kind: 'NodelistShared'
   readonly snapshot: Snapshot
   readonly from: NodeId
 }
 
-/** From the controller, whenever it may have changed. And back. (spec/cluster/nodelist.mu:28) */
+/**
+ * From the controller, after each event that may have changed the roster. `AmendNodes` asks replication to add and remove nodes.
+ * (spec/cluster/nodelist.mu:34)
+ */
 export type RosterIs = Rec & { readonly kind: 'RosterIs'; readonly roster: Roster }
 
-/** spec/cluster/nodelist.mu:29 */
+/** spec/cluster/nodelist.mu:35 */
 export type Amend = Rec & {
   readonly kind: 'Amend'
   readonly added: SortedMap<NodeId, NodeEntry>
   readonly removed: SortedSet<NodeId>
 }
 
-/** To the host: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:31) */
+/** To the runtime: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:37) */
 export type PeersAre = Rec & { readonly kind: 'PeersAre'; readonly peers: SortedSet<NodeId> }
 
-/** To the operator, once for each obstacle. (spec/cluster/nodelist.mu:33) */
+/** Reports an obstacle to the operator, once each time that it arises. (spec/cluster/nodelist.mu:39) */
 export type Deferred = Rec & { readonly kind: 'Deferred'; readonly node: NodeId; readonly obstacle: Obstacle }
 
 export const ListingShape: RecordShape = {
@@ -229,7 +239,7 @@ export interface NodelistState {
   readonly installed: Ring
   readonly joined: SortedSet<NodeId>
   readonly snapshots: SortedMap<NodeId, Snapshot>
-  /** Absent until this ring has its CIB. */
+  /** The latest roster, or `None` until the controller acts on this ring. */
   readonly roster: Roster | null
   readonly obstacles: SortedMap<NodeId, Obstacle>
   readonly armed: SortedSet<Named>
@@ -281,7 +291,7 @@ function react(name: string): Reaction<NodelistWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/nodelist.mu:54 */
+/** spec/cluster/nodelist.mu:60 */
 function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   const { state } = x
   state.installed = x.wrote(11, ring)
@@ -291,23 +301,23 @@ function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   reach(x)
 }
 
-/** spec/cluster/nodelist.mu:61 */
+/** spec/cluster/nodelist.mu:67 */
 function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   const { state } = x
-  if (!x.asked(15, same(ring, state.installed))) return x.refuse(15) // of an earlier ring
+  if (!x.asked(15, same(ring, state.installed))) return x.refuse(15) // the input is from an earlier ring
   if (x.asked(16, state.listing.dynamic)) {
     share(x)
   }
 }
 
-/** spec/cluster/nodelist.mu:66 */
+/** spec/cluster/nodelist.mu:72 */
 function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): void {
   const { state } = x
-  if (!x.asked(17, succeeded)) return x.refuse(17) // what was read before goes on
-  if (!x.asked(18, !same(now, state.listing))) return x.refuse(18) // it says the same
+  if (!x.asked(17, succeeded)) return x.refuse(17) // the reload failed, so the previous nodelist still applies
+  if (!x.asked(18, !same(now, state.listing))) return x.refuse(18) // the nodelist is unchanged
   const before2 = state.listing
   state.listing = x.wrote(19, now)
-  if (!x.asked(20, before2.dynamic || now.dynamic)) return x.refuse(20) // the mode is off
+  if (!x.asked(20, before2.dynamic || now.dynamic)) return x.refuse(20) // the nodelist is not dynamic
   state.delisted = x.wrote(
     21,
     size(now.ids) === 0 ? emptySet<NodeId>() : without(union(state.delisted, before2.ids), now.ids),
@@ -316,23 +326,23 @@ function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): voi
   share(x)
 }
 
-/** spec/cluster/nodelist.mu:91 */
+/** spec/cluster/nodelist.mu:97 */
 function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistShared): void {
   const { state } = x
-  if (!x.asked(22, same(snapshot.ring, state.installed))) return x.refuse(22) // of an earlier ring
+  if (!x.asked(22, same(snapshot.ring, state.installed))) return x.refuse(22) // the input is from an earlier ring
   state.snapshots = x.wrote(23, put(state.snapshots, from2, snapshot))
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:96 */
+/** spec/cluster/nodelist.mu:102 */
 function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   const { state } = x
-  if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // it is as it was
+  if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // the value is unchanged
   state.roster = x.wrote(25, now)
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:77 */
+/** spec/cluster/nodelist.mu:83 */
 function share(x: NodelistWork): void {
   const { config, state } = x
   x.emit(ShareNodelist$({
@@ -347,8 +357,8 @@ function share(x: NodelistWork): void {
 }
 
 /**
- * A delisted member is heard until it leaves: cutting it off would get it fenced.
- * (spec/cluster/nodelist.mu:82)
+ * Updates the transport's peers. A delisted member stays a peer until it leaves, because cutting it off would get it fenced.
+ * (spec/cluster/nodelist.mu:88)
  */
 function reach(x: NodelistWork): void {
   const { state } = x
@@ -359,7 +369,7 @@ function reach(x: NodelistWork): void {
   x.emit(PeersAre$({ kind: 'PeersAre', peers }))
 }
 
-/** spec/cluster/nodelist.mu:102 */
+/** spec/cluster/nodelist.mu:108 */
 function decide(x: NodelistWork): void {
   const { state } = x
   if (!x.asked(2, state.roster !== null)) return // a CIB changes with quorum only
@@ -378,7 +388,7 @@ function decide(x: NodelistWork): void {
   } else {}
 }
 
-/** spec/cluster/nodelist.mu:108 */
+/** spec/cluster/nodelist.mu:114 */
 function amend(x: NodelistWork, cib: Roster): void {
   const { state } = x
   const known = keysOf(cib.names)
@@ -409,14 +419,14 @@ function amend(x: NodelistWork, cib: Roster): void {
   }
 }
 
-/** A delisting is used up with the node that it was about. (spec/cluster/nodelist.mu:144) */
+/** Forgets the delistings of the nodes that are no longer in the CIB. (spec/cluster/nodelist.mu:150) */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
-  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '145:29').delisted, kept)))
+  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '151:29').delisted, kept)))
   state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
-/** spec/cluster/nodelist.mu:149 */
+/** spec/cluster/nodelist.mu:155 */
 function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   const { state } = x
   for (const [node, obstacle] of pairs(now)) {
@@ -427,7 +437,10 @@ function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   state.obstacles = x.wrote(10, now)
 }
 
-/** Files of an older version have no say. (spec/cluster/nodelist.mu:125) */
+/**
+ * The nodelists of the files with the highest version. Older files are ignored.
+ * (spec/cluster/nodelist.mu:131)
+ */
 function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   return setOf<SortedSet<NodeId>>(
     state.snapshots.values.filter(s => !state.snapshots.values.some(o => o.listing.version > s.listing.version)).map(
@@ -436,19 +449,19 @@ function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   )
 }
 
-/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:128) */
+/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:134) */
 function listedByAll(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) === 0 || has(ids, node))
 }
 
-/** spec/cluster/nodelist.mu:129 */
+/** spec/cluster/nodelist.mu:135 */
 function listedByNone(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) !== 0 && !has(ids, node))
 }
 
 /**
- * Only who is on this ring has been seen: a join before a node was removed does not bring it back.
- * (spec/cluster/nodelist.mu:132)
+ * The nodes to add. Only members of this ring qualify, so a join from before a node's removal does not bring it back.
+ * (spec/cluster/nodelist.mu:138)
  */
 function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): SortedMap<NodeId, NodeEntry> {
   const { state } = x
@@ -484,32 +497,32 @@ const settings: Settings<NodelistConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 84, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
-  /* 1 */ { kind: 'assign', file, line: 85, column: 5, text: 'reached := peers', field: 'reached' },
-  /* 2 */ { kind: 'when', file, line: 103, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 3 */ { kind: 'when', file, line: 103, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 4 */ { kind: 'if', file, line: 105, column: 8, text: 'off == {}' },
-  /* 5 */ { kind: 'if', file, line: 105, column: 41, text: 'listing.dynamic' },
-  /* 6 */ { kind: 'if', file, line: 121, column: 8, text: 'added != {} or removed != {}' },
-  /* 7 */ { kind: 'assign', file, line: 145, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
-  /* 8 */ { kind: 'assign', file, line: 146, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
-  /* 9 */ { kind: 'if', file, line: 151, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
-  /* 10 */ { kind: 'assign', file, line: 153, column: 5, text: 'obstacles := now', field: 'obstacles' },
-  /* 11 */ { kind: 'assign', file, line: 55, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 12 */ { kind: 'assign', file, line: 56, column: 5, text: 'joined := members', field: 'joined' },
-  /* 13 */ { kind: 'assign', file, line: 57, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 14 */ { kind: 'assign', file, line: 58, column: 5, text: 'roster := None', field: 'roster' },
-  /* 15 */ { kind: 'when', file, line: 62, column: 10, text: 'ring == installed', reason: 'of an earlier ring' },
-  /* 16 */ { kind: 'if', file, line: 63, column: 8, text: 'listing.dynamic' },
-  /* 17 */ { kind: 'when', file, line: 67, column: 10, text: 'succeeded', reason: 'what was read before goes on' },
-  /* 18 */ { kind: 'when', file, line: 68, column: 10, text: 'now != listing', reason: 'it says the same' },
-  /* 19 */ { kind: 'assign', file, line: 70, column: 5, text: 'listing := now', field: 'listing' },
-  /* 20 */ { kind: 'when', file, line: 71, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the mode is off' },
-  /* 21 */ { kind: 'assign', file, line: 72, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
-  /* 22 */ { kind: 'when', file, line: 92, column: 10, text: 'snapshot.ring == installed', reason: 'of an earlier ring' },
-  /* 23 */ { kind: 'assign', file, line: 93, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 24 */ { kind: 'when', file, line: 97, column: 10, text: 'roster != Some(now)', reason: 'it is as it was' },
-  /* 25 */ { kind: 'assign', file, line: 98, column: 5, text: 'roster := Some(now)', field: 'roster' },
+  /* 0 */ { kind: 'when', file, line: 90, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
+  /* 1 */ { kind: 'assign', file, line: 91, column: 5, text: 'reached := peers', field: 'reached' },
+  /* 2 */ { kind: 'when', file, line: 109, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 3 */ { kind: 'when', file, line: 109, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 4 */ { kind: 'if', file, line: 111, column: 8, text: 'off == {}' },
+  /* 5 */ { kind: 'if', file, line: 111, column: 41, text: 'listing.dynamic' },
+  /* 6 */ { kind: 'if', file, line: 127, column: 8, text: 'added != {} or removed != {}' },
+  /* 7 */ { kind: 'assign', file, line: 151, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 8 */ { kind: 'assign', file, line: 152, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 9 */ { kind: 'if', file, line: 157, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 10 */ { kind: 'assign', file, line: 159, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 11 */ { kind: 'assign', file, line: 61, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 12 */ { kind: 'assign', file, line: 62, column: 5, text: 'joined := members', field: 'joined' },
+  /* 13 */ { kind: 'assign', file, line: 63, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 14 */ { kind: 'assign', file, line: 64, column: 5, text: 'roster := None', field: 'roster' },
+  /* 15 */ { kind: 'when', file, line: 68, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
+  /* 16 */ { kind: 'if', file, line: 69, column: 8, text: 'listing.dynamic' },
+  /* 17 */ { kind: 'when', file, line: 73, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
+  /* 18 */ { kind: 'when', file, line: 74, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
+  /* 19 */ { kind: 'assign', file, line: 76, column: 5, text: 'listing := now', field: 'listing' },
+  /* 20 */ { kind: 'when', file, line: 77, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
+  /* 21 */ { kind: 'assign', file, line: 78, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
+  /* 22 */ { kind: 'when', file, line: 98, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
+  /* 23 */ { kind: 'assign', file, line: 99, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 24 */ { kind: 'when', file, line: 103, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
+  /* 25 */ { kind: 'assign', file, line: 104, column: 5, text: 'roster := Some(now)', field: 'roster' },
 ]
 
 const rules: Rules<NodelistConfig, NodelistState> = {
@@ -528,7 +541,7 @@ const rules: Rules<NodelistConfig, NodelistState> = {
   draft: (before, write) => produce<NodelistState, Open<NodelistState>>(before, write),
 }
 
-/** spec/cluster/nodelist.mu:35 */
+/** spec/cluster/nodelist.mu:41 */
 export const Nodelist: Machine<NodelistConfig, NodelistState, {
   hears: Regular | SyncDone | Relisted | NodelistShared | RosterIs,
   emits: ShareNodelist | PeersAre | Amend | Deferred,
@@ -537,7 +550,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '7123eb4480bc86add265144be009e73db66af8be0130f1df6f423553daace342',
+  hash: 'eedf2bd356eba0670f9181b24e84c5d36b4ad01c234653382001a305a479e882',
   config: settings.fields,
   phases: [],
   state: rules.state,

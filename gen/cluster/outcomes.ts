@@ -250,7 +250,7 @@ export function placeBehind(histories: List<History>, name2: string): number {
 }
 
 /**
- * The index of the job's history, or -1. `behind` is the result of `placeBehind` for its name.
+ * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
  * (spec/cluster/outcomes.mu:101)
  */
 export function placeOf(histories: List<History>, job: Job, behind: number): number {
@@ -507,7 +507,7 @@ export function forgotten(own: Own, name2: string): Own {
 }
 
 /**
- * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `spared` histories.
+ * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `keptByCleanup` histories.
  * (spec/cluster/outcomes.mu:286)
  */
 export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {

@@ -60,14 +60,14 @@ export function absenceOf(node: NodeEntry, seq: number): Absence {
 }
 
 /**
- * The state of an absent node, from the latest of the members' `accounts`. It is clean only if that account is no older than the last
- * ring on which any member has `seen` it. Without an account it has no state, and startup fencing applies.
+ * The state of an absent node, from the latest of the members' `absences`. It is clean only if that entry is no older than the last
+ * ring on which any member has `seen` it. Without an entry it has no state, and startup fencing applies.
  * (spec/cluster/peers.mu:32)
  */
-export function accounted(node: NodeEntry, accounts: List<Absence>, seen: number): NodeEntry {
+export function accounted(node: NodeEntry, absences: List<Absence>, seen: number): NodeEntry {
   const a = last(
     new List<Absence>(
-      sortBy(accounts.items, a2 => [a2.seq, a2.clean, a2.clean ? negate(size(a2.active)) : size(a2.active)]),
+      sortBy(absences.items, a2 => [a2.seq, a2.clean, a2.clean ? negate(size(a2.active)) : size(a2.active)]),
     ),
   )
   if (a === null) return alter(node, { transient: List.of<Block>(), failures: List.of<Failures>(), peer: null })

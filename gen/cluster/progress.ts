@@ -24,8 +24,8 @@ import { isProbe } from '../cluster/outcomes.ts'
 import { type Deed, DeedShape, type Step } from '../cluster/steps.ts'
 
 /**
- * An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (cluster/models/single-faults)
- * checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
+ * An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules`
+ * (cluster/models/single-faults) checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
  */
 
 const file = 'spec/cluster/progress.mu'
@@ -99,9 +99,9 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
  * The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
  * (spec/cluster/progress.mu:43)
  */
-export function windowOf(deed: Deed): number | null {
-  if (deed.kind === 'Runs') {
-    const { host: h, job } = deed
+export function windowOf(command: Deed): number | null {
+  if (command.kind === 'Runs') {
+    const { host: h, job } = command
     if (isProbe(job) || job.task === 'start') {
       return h
     }
@@ -112,37 +112,41 @@ export function windowOf(deed: Deed): number | null {
 }
 
 /** spec/cluster/progress.mu:48 */
-export function loaded(load: SortedMap<number, number>, deed: Deed, more: number): SortedMap<number, number> {
-  if (windowOf(deed) === null) {
+export function loaded(load: SortedMap<number, number>, command: Deed, more: number): SortedMap<number, number> {
+  if (windowOf(command) === null) {
     return load
   }
-  const host = windowOf(deed) ?? 0
+  const host = windowOf(command) ?? 0
   const now = int((get(load, host) ?? 0) + more, '51:13')
   return now === 0 ? dropKeys(load, setOf<number>([host])) : merge(load, mapOf<number, number>([[host, now]]))
 }
 
 /** The index after a step has begun. (spec/cluster/progress.mu:56) */
-export function withBegun(index: StepIndex, id: number, deed: Deed): StepIndex {
+export function withBegun(index: StepIndex, id: number, command: Deed): StepIndex {
   let index2: StepIndex = index
-  if (deed.kind === 'Runs') {
+  if (command.kind === 'Runs') {
     index2 = alter(index2, {
-      flying: put(index2.flying, deed, union(get(index2.flying, deed) ?? emptySet<number>(), setOf<number>([id]))),
+      flying: put(
+        index2.flying,
+        command,
+        union(get(index2.flying, command) ?? emptySet<number>(), setOf<number>([id])),
+      ),
     })
   }
-  index2 = alter(index2, { load: loaded(index2.load, deed, 1) })
+  index2 = alter(index2, { load: loaded(index2.load, command, 1) })
   return index2
 }
 
 /** The index after a step has finished. (spec/cluster/progress.mu:62) */
 export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
-  const deed = step.deed
-  const others = without(get(index.flying, deed) ?? emptySet<number>(), setOf<number>([id]))
+  const command = step.deed
+  const others = without(get(index.flying, command) ?? emptySet<number>(), setOf<number>([id]))
   return StepIndex$({
     followers: dropKeys(index.followers, setOf<number>([id])),
     flying: size(others) === 0
-      ? dropKeys(index.flying, setOf<Deed>([deed]))
-      : merge(index.flying, mapOf<Deed, SortedSet<number>>([[deed, others]])),
-    load: step.begun ? loaded(index.load, deed, -1) : index.load,
+      ? dropKeys(index.flying, setOf<Deed>([command]))
+      : merge(index.flying, mapOf<Deed, SortedSet<number>>([[command, others]])),
+    load: step.begun ? loaded(index.load, command, -1) : index.load,
     fences: without(index.fences, setOf<number>([id])),
     releases: without(index.releases, setOf<number>([id])),
   })

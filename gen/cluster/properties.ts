@@ -53,20 +53,20 @@ import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { type Ring, RingShape } from '../totem/types.ts'
 
 /**
- * What a cluster guarantees, in terms of what happens on its machines rather than what its nodes believe. Models, the simulation and
- * `muster conform` check this text. Whoever plays the machines emits the signals.
+ * The guarantees of a cluster, stated over the real state of its machines rather than its nodes' beliefs. Models, the simulation and
+ * `muster conform` check these monitors. The environment that simulates or observes the machines emits the signals.
  *
  * Assumptions:
  *
  * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
- * - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
+ * - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
  * operator confirms the fencing of a node only if it is off.
  * - While a node reboots a target through several devices, at most one other node is in the middle of doing so, once.
  * - Watchdogs work as `cluster/watchdog` assumes.
  * - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
- * involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
- * their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
- * daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
+ * involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon on
+ * each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
+ * restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
  * - A ticket process may lose its state folder, but is not given an old copy of it. A site whose member floats has fencing.
  * - An acknowledged change survives while one disk that stored it does.
  */
@@ -75,13 +75,13 @@ const file = 'spec/cluster/properties.mu'
 const { round, valueAt } = partialOps(file)
 
 /**
- * A promoted instance has both roles of its resource. With two sites, resources have one name only if they depend on one ticket.
+ * A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
  * (spec/cluster/properties.mu:26)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
 /**
- * At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`.
+ * A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
  * (spec/cluster/properties.mu:30)
  */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
@@ -90,7 +90,7 @@ export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role;
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
 /**
- * The machine loses its power or is isolated; it boots. A daemon that dies is neither.
+ * A machine loses its power or is isolated; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
  * (spec/cluster/properties.mu:33)
  */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
@@ -99,16 +99,16 @@ export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: 
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
- * From the nodes of one cluster: a change is stored; the operator is told that it is done; a new ring replaces the stored
- * configuration, whose text is `preserved` if it stays on disk and any conflict is reported; a quorate ring acts on a configuration.
- * (spec/cluster/properties.mu:63)
+ * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
+ * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:64)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:64 */
+/** spec/cluster/properties.mu:65 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:65 */
+/** spec/cluster/properties.mu:66 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -116,19 +116,19 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:66 */
+/** spec/cluster/properties.mu:67 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:68)
+ * (spec/cluster/properties.mu:69)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
- * Faults have ended long enough ago, there is quorum, and some member can fence each lost node. `runnable`: how many instances the CIB
- * and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
- * (spec/cluster/properties.mu:170)
+ * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
+ * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
+ * open. (spec/cluster/properties.mu:173)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -138,7 +138,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:178)
+ * (spec/cluster/properties.mu:181)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -146,7 +146,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:179 */
+/** spec/cluster/properties.mu:182 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -285,7 +285,7 @@ export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Ro
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:172 */
+/** spec/cluster/properties.mu:175 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -389,7 +389,7 @@ export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: '91b91903ef03c3aa2b88e2c7f7280f8a48c4c6123a434389b370551827342f5e',
+  hash: '8e83d1a3685ad6bfb33b260766831b548214dddad34b9346d5e980a1d242b6e4',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -451,25 +451,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:92 */
+/** spec/cluster/properties.mu:93 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:93 */
+/** spec/cluster/properties.mu:94 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:94 */
+/** spec/cluster/properties.mu:95 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:95 */
+/** spec/cluster/properties.mu:96 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -478,7 +478,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:100 */
+/** spec/cluster/properties.mu:101 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -488,13 +488,13 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:77 */
+/** spec/cluster/properties.mu:78 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '80:5')
-    at2 = valueAt(state.parents, at2, '81:13')
+    round(turn, 1000000, '81:5')
+    at2 = valueAt(state.parents, at2, '82:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -502,7 +502,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Traces may lack the nodes that made a change, and then its ancestors are unknown.
- * (spec/cluster/properties.mu:87)
+ * (spec/cluster/properties.mu:88)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -519,13 +519,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 92, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 93, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 94, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 96, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 97, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 98, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 101, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 93, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 94, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 95, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 97, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 98, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 99, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 102, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -539,12 +539,12 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:70 */
+/** spec/cluster/properties.mu:71 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: 'bc40de647045b613f4457561e4e876815629f924b6588556595063fb13289a6c',
+  hash: '0e221591f51756bdf94369efe05dac1da3361b473bb4edc4f9d4559457266ffa',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -565,7 +565,9 @@ export interface FencedIsOffConfig {}
 
 export interface FencedIsOffState {
   readonly off: SortedSet<NodeId>
-  /** By fencer, the targets that it has called a device for, and those of them that have not been off since. */
+  /**
+   * For each fencer, the targets for which it has called a device. `survivors` holds those that have not been off since.
+   */
   readonly targets: SortedMap<NodeId, SortedSet<NodeId>>
   readonly survivors: SortedMap<NodeId, SortedSet<NodeId>>
   readonly armed: SortedSet<Named>
@@ -607,7 +609,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:114 */
+/** spec/cluster/properties.mu:115 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -626,20 +628,20 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:119 */
+/** spec/cluster/properties.mu:120 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
   state.survivors = x.wrote(4, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:123 */
+/** spec/cluster/properties.mu:124 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:124 */
+/** spec/cluster/properties.mu:125 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -654,7 +656,7 @@ function onFencingOver(
   )
 }
 
-/** spec/cluster/properties.mu:129 */
+/** spec/cluster/properties.mu:130 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(8, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -668,16 +670,16 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 115, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 116, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 117, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 120, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 121, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 5 */ { kind: 'assign', file, line: 123, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 6 */ { kind: 'assert', file, line: 126, column: 23, text: 'not done or action == "on" or target in hit + off or selfReset in succeeded' },
-  /* 7 */ { kind: 'assign', file, line: 127, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 130, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 9 */ { kind: 'assign', file, line: 131, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 116, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 117, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 118, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 121, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 122, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 5 */ { kind: 'assign', file, line: 124, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 6 */ { kind: 'assert', file, line: 127, column: 23, text: 'not done or action == "on" or target in hit + off or selfReset in succeeded' },
+  /* 7 */ { kind: 'assign', file, line: 128, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 131, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 9 */ { kind: 'assign', file, line: 132, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -699,12 +701,12 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:107 */
+/** spec/cluster/properties.mu:108 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: '3624478764f103444178a54fb8ad24707a69dfd3fb0ec8725a32e274bc75b981',
+  hash: 'a68783e5bf80caa8a4c5eed5a925682a2e3d79b28465bf43ec8e3a869a66a09e',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -730,9 +732,9 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
 export interface ResetInTimeConfig {}
 
 export interface ResetInTimeState {
-  /** Machines that may run something. */
+  /** The machines that may run resources. */
   readonly served: SortedSet<NodeId>
-  /** By fencer, those of them that it waits for, and that have not been off since. */
+  /** For each fencer, the machines in `served` whose reset it awaits, and that have not been off since. */
   readonly unreset: SortedMap<NodeId, SortedSet<NodeId>>
   readonly departed: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
@@ -775,7 +777,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:144 */
+/** spec/cluster/properties.mu:146 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -783,12 +785,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:147 */
+/** spec/cluster/properties.mu:149 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:148 */
+/** spec/cluster/properties.mu:150 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -796,13 +798,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:153 */
+/** spec/cluster/properties.mu:155 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:158 */
+/** spec/cluster/properties.mu:160 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -815,13 +817,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:161 */
+/** spec/cluster/properties.mu:163 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '162:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '164:48'), target))
 }
 
-/** spec/cluster/properties.mu:154 */
+/** spec/cluster/properties.mu:156 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -835,15 +837,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 155, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 156, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 145, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 145, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 149, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 150, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 153, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 159, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 162, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 157, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 158, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 147, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 147, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 151, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 152, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 155, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 161, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 164, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -862,14 +864,14 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 }
 
 /**
- * A watchdog may act before anyone waits for it, and a node that has shut down with nothing running needs no reset.
- * (spec/cluster/properties.mu:136)
+ * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:138)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: '7ba1c4d9b970cce4012b1e7c210c399451a9674984c553f14d5963aeea1c554c',
+  hash: 'c5976ae3b7cd4fff2aae0a6233e1a3b0caf4be5bf97beb9819899964e29da001',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -930,7 +932,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:185 */
+/** spec/cluster/properties.mu:188 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -939,13 +941,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:188 */
+/** spec/cluster/properties.mu:191 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:189 */
+/** spec/cluster/properties.mu:192 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -958,9 +960,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 186, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 188, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 189, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 189, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 191, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 192, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -976,12 +978,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:181 */
+/** spec/cluster/properties.mu:184 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: '5e540c319a5c87bef453ad4a6db9bf48d9243bb174f1fda7a75acf530f70c6e9',
+  hash: '745a933453ec9505b058c79e3b78e601c72740a56ba422152ca7316e4e3b7d19',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

@@ -28,8 +28,8 @@ import { merged, nobody, truth } from '../policy/values.ts'
 
 /**
  * Recovery hints. A stop operation informs its agent whether a start will follow, and how many more failures the node is allowed. The
- * hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (cluster/models/recovery) check
- * them.
+ * hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles`
+ * (cluster/models/recovery) check them.
  */
 
 const file = 'spec/cluster/recovery.mu'

@@ -73,10 +73,10 @@ import { type Attached, AttachedShape, type Detached, DetachedShape } from '../s
  * parent's commands to a local `Executor`, and keeps its own resource history as a member does. Without a parent, its resources and
  * their monitors keep running.
  *
- * Each tenure begins with an `Enquire` from the parent, which the satellite answers with its whole history. It then executes each
- * `Direct` of that tenure, and sends the results in `Render`. Commands of any other tenure are dropped. `cluster/remote-nodes`
- * describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not started again (`startedOnce`), and
- * that operations do not overlap (`oneAtATime`).
+ * Each session begins with a `RequestState` from the parent, which the satellite answers with its whole history. It then executes each
+ * `RemoteCommand` of that session, and sends the results in `SendReport`. Commands of any other session are dropped.
+ * `cluster/remote-nodes` describes the whole protocol. `RemoteRules` (cluster/models/remote) checks that a running resource is not
+ * started again (`startedOnce`), and that operations do not overlap (`oneAtATime`).
  */
 
 const file = 'spec/cluster/remote-executor.mu'
@@ -131,7 +131,7 @@ export function isLater(one: Tenure, other: Tenure | null): boolean {
 export type RemoteExecutorPhase = 'Working' | 'Dismissed'
 
 export interface RemoteExecutorConfig {
-  /** How long a satellite without active resources waits for a tenure in which to request its shutdown. */
+  /** How long a satellite without active resources waits for a session in which to request its shutdown. */
   readonly parting: number
   /** How long any satellite waits for `Dismiss` after it has begun to shut down. */
   readonly escalation: number
@@ -139,15 +139,15 @@ export interface RemoteExecutorConfig {
 
 export interface RemoteExecutorState {
   readonly phase: RemoteExecutorPhase
-  /** For each resource, the revision at which its parameters last changed, as of the last `Enquire`. */
+  /** For each resource, the revision at which its parameters last changed, as of the last `RequestState`. */
   readonly definitions: SortedMap<string, Revision>
   /** Resources whose parameters have changed since their last start here. */
   readonly redefined: SortedSet<string>
   /** The current parent. */
   readonly master: NodeId | null
-  /** The latest tenure with that parent. */
+  /** The latest session with that parent. */
   readonly tenure: Tenure | null
-  /** That tenure is still valid. */
+  /** That session is still valid. */
   readonly holds: boolean
   /** This satellite's resource history. */
   readonly own: Own
@@ -207,24 +207,24 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .with('Detached', () => x => onDetached(x))
     .with('Enquire', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => (x, { body, from }) => onEnquire(x, body as Enquire, from))
-      .with('Dismissed', () => ignoring('it only waits for its agents'))
+      .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
     .with('Direct', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => (x, { body, from }) => onDirect(x, body as Direct, from))
-      .with('Dismissed', () => ignoring('it only waits for its agents'))
+      .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('Resign', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => x => onResign(x))
-      .with('Dismissed', () => ignoring('it leaves already'))
+      .with('Dismissed', () => ignoring('the daemon is already exiting'))
       .exhaustive())
     .with('parting', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => x => onParting(x))
-      .with('Dismissed', () => ignoring('it leaves already'))
+      .with('Dismissed', () => ignoring('the daemon is already exiting'))
       .exhaustive())
     .with('escalation', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => x => onEscalation(x))
-      .with('Dismissed', () => ignoring('it leaves already'))
+      .with('Dismissed', () => ignoring('the daemon is already exiting'))
       .exhaustive())
     .otherwise(() => ignoring('not handled here'))
 }
@@ -254,18 +254,18 @@ function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   state.holds = x.wrote(7, false)
 }
 
-/** spec/cluster/remote-executor.mu:79 */
+/** spec/cluster/remote-executor.mu:80 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
   state.master = x.wrote(8, null)
   state.holds = x.wrote(9, false)
 }
 
-/** spec/cluster/remote-executor.mu:84 */
+/** spec/cluster/remote-executor.mu:85 */
 function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(10, state.master === peer)) return x.refuse(10) // an earlier parent
-  if (!x.asked(11, isLater(next, state.tenure))) return x.refuse(11) // an earlier tenure
+  if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
+  if (!x.asked(11, isLater(next, state.tenure))) return x.refuse(11) // the request is from an earlier session
   state.tenure = x.wrote(12, next)
   state.holds = x.wrote(13, true)
   const changed = setOf<string>(
@@ -277,10 +277,10 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   render(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:102 */
+/** spec/cluster/remote-executor.mu:103 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
-  // the ring has a later report, which lacks this
+  // the command is not from the current session
   if (!x.asked(17, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(17)
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
@@ -293,7 +293,7 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
     if (notice !== null) {
       x.emit(Noticed$({ kind: 'Noticed', job, notice }))
     } else {
-      x.ignore('it is no stop')
+      x.ignore('the operation is not a stop')
     }
     x.emit(Execute$({ kind: 'Execute', job, action }))
   } else if (directive.kind === 'CancelJob') {
@@ -319,16 +319,16 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
   }
 }
 
-/** spec/cluster/remote-executor.mu:132 */
+/** spec/cluster/remote-executor.mu:133 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
-  // a recurring operation finds what it did before
+  // the result of the recurring operation is unchanged
   if (!x.asked(28, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(28)
   state.own = x.wrote(29, ended(state.own, job, ending, state.fatal))
   render(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:140 */
+/** spec/cluster/remote-executor.mu:141 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
   state.resigning = x.wrote(30, true)
@@ -338,7 +338,7 @@ function onResign(x: RemoteExecutorWork): void {
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:147 */
+/** spec/cluster/remote-executor.mu:148 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
   if (x.asked(32, state.holds || size(activeIn(state.own)) !== 0)) {
@@ -348,29 +348,29 @@ function onParting(x: RemoteExecutorWork): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:150 */
+/** spec/cluster/remote-executor.mu:151 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
-/** Sends a report to the parent, if there is a valid tenure. (spec/cluster/remote-executor.mu:97) */
-function render(x: RemoteExecutorWork, account: Account): void {
+/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:98) */
+function render(x: RemoteExecutorWork, report: Account): void {
   const { self, state } = x
-  if (!x.asked(0, state.tenure !== null)) return // the next tenure begins with all of its state
+  if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
   const t = state.tenure
   if (t !== null) {
-    if (!x.asked(1, state.holds)) return // the next tenure begins with all of its state
-    x.send(Render$({ kind: 'Render', tenure: t, account }), state.master ?? self)
+    if (!x.asked(1, state.holds)) return // the next session begins with a full report
+    x.send(Render$({ kind: 'Render', tenure: t, account: report }), state.master ?? self)
   } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:154) */
+/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:155) */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:158 */
+/** spec/cluster/remote-executor.mu:159 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(2, 'Dismissed')
@@ -393,39 +393,39 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 98, column: 10, text: 'tenure is Some(t) and holds', reason: 'the next tenure begins with all of its state' },
-  /* 1 */ { kind: 'when', file, line: 98, column: 32, text: 'holds', reason: 'the next tenure begins with all of its state' },
-  /* 2 */ { kind: 'assign', file, line: 159, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 160, column: 5, text: 'holds := false', field: 'holds' },
+  /* 0 */ { kind: 'when', file, line: 99, column: 10, text: 'session is Some(t) and holds', reason: 'the next session begins with a full report' },
+  /* 1 */ { kind: 'when', file, line: 99, column: 33, text: 'holds', reason: 'the next session begins with a full report' },
+  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 161, column: 5, text: 'holds := false', field: 'holds' },
   /* 4 */ { kind: 'assign', file, line: 68, column: 7, text: 'own := outdated(begun(own, job), { job.name } & redefined)', field: 'own' },
   /* 5 */ { kind: 'assign', file, line: 74, column: 5, text: 'master := Some(parent)', field: 'master' },
-  /* 6 */ { kind: 'assign', file, line: 76, column: 5, text: 'tenure := None', field: 'tenure' },
-  /* 7 */ { kind: 'assign', file, line: 77, column: 5, text: 'holds := false', field: 'holds' },
-  /* 8 */ { kind: 'assign', file, line: 80, column: 5, text: 'master := None', field: 'master' },
-  /* 9 */ { kind: 'assign', file, line: 81, column: 5, text: 'holds := false', field: 'holds' },
-  /* 10 */ { kind: 'when', file, line: 85, column: 10, text: 'master == Some(peer)', reason: 'an earlier parent' },
-  /* 11 */ { kind: 'when', file, line: 86, column: 10, text: 'isLater(next, tenure)', reason: 'an earlier tenure' },
-  /* 12 */ { kind: 'assign', file, line: 87, column: 5, text: 'tenure := Some(next)', field: 'tenure' },
-  /* 13 */ { kind: 'assign', file, line: 88, column: 5, text: 'holds := true', field: 'holds' },
-  /* 14 */ { kind: 'assign', file, line: 90, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 15 */ { kind: 'assign', file, line: 91, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 16 */ { kind: 'assign', file, line: 92, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
-  /* 17 */ { kind: 'when', file, line: 103, column: 10, text: 'holds and master == Some(peer) and tenure == Some(theirs)', reason: 'the ring has a later report, which lacks this' },
-  /* 18 */ { kind: 'assign', file, line: 106, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 19 */ { kind: 'assign', file, line: 107, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 20 */ { kind: 'if', file, line: 108, column: 12, text: 'job.task == "start"' },
-  /* 21 */ { kind: 'assign', file, line: 108, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
-  /* 22 */ { kind: 'assign', file, line: 117, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 120, column: 32, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 121, column: 30, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 25 */ { kind: 'assign', file, line: 122, column: 38, text: 'own := erased(own, names, kept)', field: 'own' },
-  /* 26 */ { kind: 'assign', file, line: 123, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 27 */ { kind: 'if', file, line: 125, column: 12, text: 'not resigning' },
-  /* 28 */ { kind: 'when', file, line: 133, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 29 */ { kind: 'assign', file, line: 134, column: 5, text: 'own := ended(own, job, ending, fatal)', field: 'own' },
-  /* 30 */ { kind: 'assign', file, line: 141, column: 5, text: 'resigning := true', field: 'resigning' },
-  /* 31 */ { kind: 'assign', file, line: 142, column: 5, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 32 */ { kind: 'if', file, line: 148, column: 8, text: 'holds or activeIn(own) != []' },
+  /* 6 */ { kind: 'assign', file, line: 77, column: 5, text: 'session := None', field: 'tenure' },
+  /* 7 */ { kind: 'assign', file, line: 78, column: 5, text: 'holds := false', field: 'holds' },
+  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'master := None', field: 'master' },
+  /* 9 */ { kind: 'assign', file, line: 82, column: 5, text: 'holds := false', field: 'holds' },
+  /* 10 */ { kind: 'when', file, line: 86, column: 10, text: 'master == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 11 */ { kind: 'when', file, line: 87, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
+  /* 12 */ { kind: 'assign', file, line: 88, column: 5, text: 'session := Some(next)', field: 'tenure' },
+  /* 13 */ { kind: 'assign', file, line: 89, column: 5, text: 'holds := true', field: 'holds' },
+  /* 14 */ { kind: 'assign', file, line: 91, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 15 */ { kind: 'assign', file, line: 92, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 16 */ { kind: 'assign', file, line: 93, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
+  /* 17 */ { kind: 'when', file, line: 104, column: 10, text: 'holds and master == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
+  /* 18 */ { kind: 'assign', file, line: 107, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 19 */ { kind: 'assign', file, line: 108, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 20 */ { kind: 'if', file, line: 109, column: 12, text: 'job.task == "start"' },
+  /* 21 */ { kind: 'assign', file, line: 109, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
+  /* 22 */ { kind: 'assign', file, line: 118, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 121, column: 32, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 122, column: 30, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 25 */ { kind: 'assign', file, line: 123, column: 38, text: 'own := erased(own, names, kept)', field: 'own' },
+  /* 26 */ { kind: 'assign', file, line: 124, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 27 */ { kind: 'if', file, line: 126, column: 12, text: 'not resigning' },
+  /* 28 */ { kind: 'when', file, line: 134, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 29 */ { kind: 'assign', file, line: 135, column: 5, text: 'own := ended(own, job, ending, fatal)', field: 'own' },
+  /* 30 */ { kind: 'assign', file, line: 142, column: 5, text: 'resigning := true', field: 'resigning' },
+  /* 31 */ { kind: 'assign', file, line: 143, column: 5, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 32 */ { kind: 'if', file, line: 149, column: 8, text: 'holds or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -453,7 +453,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: '45c1a391a4046713ee0040a8cc8166990b6afe1c6889386c488bdc7d9b7e8d42',
+  hash: '8550a602d8c569150ed7f7cb72c2a586567c67107c62c8a0dd390429c97b7d0b',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

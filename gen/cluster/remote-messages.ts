@@ -37,7 +37,7 @@ export type Directive =
   | Rec & { readonly kind: 'Dismiss' }
 
 /**
- * A report from a satellite. The first of each tenure is `WholeState`; results and a shutdown request may follow.
+ * A report from a satellite. The first of each session is `WholeState`; results and a shutdown request may follow.
  * (spec/cluster/remote-messages.mu:30)
  */
 export type Account =
@@ -46,7 +46,7 @@ export type Account =
   | Rec & { readonly kind: 'ShutdownWanted' }
 
 /**
- * To a satellite: starts a tenure, and asks for its state. `defined` gives the revision at which each resource's parameters last
+ * To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
  * changed. (spec/cluster/remote-messages.mu:34)
  */
 export type Enquire = Rec & {

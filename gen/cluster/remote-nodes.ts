@@ -100,21 +100,22 @@ import {
  * satellite's side, and `cluster/remote-messages` has the messages between the two.
  *
  * Like a member, a satellite is the authority on its own resource history. It reports that history in full at the start of each
- * *tenure*, a session that ends with the ring, the connection or the satellite's daemon. Nothing is retransmitted. An action that was
+ * *session*, which ends with the ring, the connection or the satellite's daemon. Nothing is retransmitted. An action that was
  * lost with a connection is missing from the next report, so the next transition schedules it again. An action that arrived appears in
  * the report as pending or with its result.
  *
  * A normal run:
  *
- * 1. On a new ring, the members exchange `Misses`. The controller then lists the CIB's satellites in `Expecting`.
- * 2. Each parent multicasts its connections (`Connects`), which starts their tenures, and sends `Enquire` to those satellites.
- * 3. A satellite answers with its whole state (`Render`), which its parent multicasts (`Relays`).
- * 4. Every member stores that the satellite is back, and multicasts `Noted`. After the last of these, the controller may `Proceed`.
- * 5. The parent sends the satellite its actions (`Direct`), and relays the results.
+ * 1. On a new ring, the members exchange `OverdueSatellites`. The controller then lists the CIB's satellites in `SatellitesExpected`.
+ * 2. Each parent multicasts its connections (`ConnectionChanges`), which starts their sessions, and sends `RequestState` to those
+ * satellites.
+ * 3. A satellite answers with its whole state (`SendReport`), which its parent multicasts (`RelayedReport`).
+ * 4. Every member stores that the satellite is back, and multicasts `StoredAck`. After the last of these, the controller may `Proceed`.
+ * 5. The parent sends the satellite its actions (`RemoteCommand`), and relays the results.
  *
- * No transition is computed while a satellite that may have active resources has not reported. After a short delay (`GoesOn`),
- * transitions may resume with the actions that do not depend on it (see `cluster/remote-grace`). After the grace period (`GivesUp`)
- * it is lost, and is fenced.
+ * No transition is computed while a satellite that may have active resources has not reported. After a short delay
+ * (`ResumeWithoutSatellites`), transitions may resume with the actions that do not depend on it (see `cluster/remote-grace`). After
+ * the grace period (`GracePeriodOver`) it is lost, and is fenced.
  *
  * `RemoteRules` and the models derived from it (cluster/models/remote) check that a resource is active at most once (`once`) and that the
  * members' replicas agree (`agreed`). In addition, a change of parent neither stops a resource nor fences the satellite (`untouched`,
@@ -127,7 +128,7 @@ const { delay, int, min, valueAt } = partialOps(file)
 
 /**
  * Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
- * (spec/cluster/remote-nodes.mu:38)
+ * (spec/cluster/remote-nodes.mu:39)
  */
 export type Prepare = Rec & {
   readonly kind: 'Prepare'
@@ -137,7 +138,7 @@ export type Prepare = Rec & {
   readonly notice: Notice | null
 }
 
-/** spec/cluster/remote-nodes.mu:39 */
+/** spec/cluster/remote-nodes.mu:40 */
 export type Prepared = Rec & {
   readonly kind: 'Prepared'
   readonly satellite: NodeId
@@ -147,12 +148,12 @@ export type Prepared = Rec & {
   readonly call: string
 }
 
-/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:41) */
+/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:42) */
 export type GraceExpired = Rec & { readonly kind: 'GraceExpired'; readonly satellites: SortedSet<NodeId> }
 
 /**
- * A satellite's current tenure: its parent, the tenure's serial number, and whether its whole state has been delivered.
- * (spec/cluster/remote-nodes.mu:44)
+ * A satellite's current session: its parent, the session's serial number, and whether its whole state has been delivered.
+ * (spec/cluster/remote-nodes.mu:45)
  */
 export type Liaison = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
 
@@ -265,26 +266,26 @@ export interface RemoteNodesState {
   readonly acts: boolean
   /** The `satellite-grace` property. */
   readonly grace: number
-  /** The number of `Connects` delivered on this ring, which numbers the tenures. */
+  /** The number of `ConnectionChanges` delivered on this ring, which numbers the sessions. */
   readonly serial: number
-  /** The current tenure of each satellite that has one. */
+  /** The current session of each satellite that has one. */
   readonly liaisons: SortedMap<NodeId, Liaison>
   /** Satellites that may have active resources and have not reported. */
   readonly awaited: SortedSet<NodeId>
-  /** Those of `awaited` for which the timer `patience` is running. */
+  /** Those of `awaited` for which the timer `gracePeriod` is running. */
   readonly timed: SortedSet<NodeId>
   /** Those of `awaited` without which transitions continue. */
   readonly excused: SortedSet<NodeId>
-  /** The timer `lull` has been started to excuse the others. */
+  /** The timer `resumeDelay` has been started to excuse the others. */
   readonly lulling: boolean
   /**
-   * Satellites that have reported and wait for the next round of `Noted`. No action is sent to a satellite until every member has
+   * Satellites that have reported and wait for the next round of `StoredAck`. No action is sent to a satellite until every member has
    * stored its return, and has invalidated any attempt of its own to fence it.
    */
   readonly unnoted: SortedSet<NodeId>
   /** The satellites that the current round covers. */
   readonly noting: SortedSet<NodeId>
-  /** The members whose `Noted` is outstanding in the current round. */
+  /** The members whose `StoredAck` is outstanding in the current round. */
   readonly silent: SortedSet<NodeId>
   /** The configuration has changed since the last round began, so another round is needed. */
   readonly revised: boolean
@@ -292,7 +293,7 @@ export interface RemoteNodesState {
   readonly gained: SortedSet<NodeId>
   /** Broken connections of this node that have not been multicast yet. */
   readonly broken: SortedSet<NodeId>
-  /** A `Connects` of this node is in flight. Further changes wait, and are sent in one batch. */
+  /** A `ConnectionChanges` of this node is in flight. Further changes wait, and are sent in one batch. */
   readonly announcing: boolean
   /** The current transition's recovery hints for the stops on each connected satellite. */
   readonly notices: SortedMap<NodeId, SortedMap<Job, Notice>>
@@ -484,7 +485,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .with('Unlinked', () => (x, { body }) => onUnlinked(x, body as Unlinked))
     .with('Render', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body, from }) => onRender(x, body as Render, from))
-      .with('Dormant', () => ignoring('the next tenure begins with all of its state'))
+      .with('Dormant', () => ignoring('the next session begins with a full report'))
       .exhaustive())
     .with('SwitchedOffLate', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onSwitchedOffLate(x, body as SwitchedOffLate))
@@ -492,15 +493,15 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .exhaustive())
     .with('suspicion', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => x => onSuspicion(x))
-      .with('Dormant', () => ignoring('a new ring came in between'))
+      .with('Dormant', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('lull', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => x => onLull(x))
-      .with('Dormant', () => ignoring('a new ring came in between'))
+      .with('Dormant', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('patience', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => x => onPatience(x))
-      .with('Dormant', () => ignoring('a new ring came in between'))
+      .with('Dormant', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('Planned', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onPlanned(x, body as Planned))
@@ -514,47 +515,47 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:117 */
+/** spec/cluster/remote-nodes.mu:118 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(46, stored !== null)) return x.refuse(46) // nothing has changed yet
+  if (!x.asked(46, stored !== null)) return x.refuse(46) // no configuration is stored yet
   if (stored !== null) {
     state.defined = x.wrote(47, stored.current.defined)
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:121 */
+/** spec/cluster/remote-nodes.mu:122 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
   state.defined = x.wrote(48, stored.current.defined)
   state.vetted = x.wrote(49, emptySet<NodeId>())
-  // all members store it before they say what they miss
+  // all members store it before they report overdue satellites
   if (!x.asked(50, state.phase === 'Tracking')) return x.refuse(50)
   state.revised = x.wrote(51, true)
 }
 
-/** spec/cluster/remote-nodes.mu:127 */
+/** spec/cluster/remote-nodes.mu:128 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
   state.vetted = x.wrote(52, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:131 */
+/** spec/cluster/remote-nodes.mu:132 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:132 */
+/** spec/cluster/remote-nodes.mu:133 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
   state.current = x.wrote(53, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:147 */
+/** spec/cluster/remote-nodes.mu:148 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
-  // there is nothing to agree on
+  // the CIB has no satellites, or the ring has ended
   if (!x.asked(54, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(54)
   x.emit(Announce$({
     kind: 'Announce',
@@ -562,13 +563,14 @@ function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:151 */
-function onAnnouncedInDormant(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
+/** spec/cluster/remote-nodes.mu:152 */
+function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
-  if (!x.asked(55, word.kind === 'Misses')) return x.refuse(55) // it is for another machine, or of an earlier ring
-  if (word.kind === 'Misses') {
-    const { ring, satellites, vetted: theirs } = word
-    // it is for another machine, or of an earlier ring
+  // the message is for another machine, or from an earlier ring
+  if (!x.asked(55, msg.kind === 'Misses')) return x.refuse(55)
+  if (msg.kind === 'Misses') {
+    const { ring, satellites, vetted: theirs } = msg
+    // the message is for another machine, or from an earlier ring
     if (!x.asked(56, same(ring, state.current) && has(state.peers, from2))) return x.refuse(56)
     state.vouched = x.wrote(57, union(state.vouched, theirs))
     if (x.asked(58, satellites !== null)) {
@@ -584,7 +586,7 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word, from: from2 }: Announc
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:160 */
+/** spec/cluster/remote-nodes.mu:161 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
   if (x.asked(62, state.phase === 'Dormant')) {
@@ -616,52 +618,56 @@ function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, re
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:183 */
+/** spec/cluster/remote-nodes.mu:185 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
   state.linked = x.wrote(74, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(75, state.phase === 'Tracking')) return x.refuse(75) // the next ring hears of it
+  if (!x.asked(75, state.phase === 'Tracking')) return x.refuse(75) // the connection is announced on the next ring
   state.gained = x.wrote(76, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:189 */
+/** spec/cluster/remote-nodes.mu:191 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
   state.linked = x.wrote(77, without(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(78, state.phase === 'Tracking')) return x.refuse(78) // the next ring does not hear of it
+  // the next ring is only informed of open connections
+  if (!x.asked(78, state.phase === 'Tracking')) return x.refuse(78)
   state.gained = x.wrote(79, without(state.gained, setOf<NodeId>([satellite])))
   state.broken = x.wrote(80, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:205 */
-function onRender(x: RemoteNodesWork, { tenure, account }: Render, satellite: NodeId): void {
+/** spec/cluster/remote-nodes.mu:207 */
+function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
-  if (!x.asked(81, isHeld(x, satellite, tenure, self))) return x.refuse(81) // of an earlier tenure
-  x.emit(Announce$({ kind: 'Announce', word: Relays$({ kind: 'Relays', satellite, tenure, account }) }))
+  if (!x.asked(81, isHeld(x, satellite, session, self))) return x.refuse(81) // the report is from an earlier session
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
+  }))
 }
 
-/** spec/cluster/remote-nodes.mu:220 */
-function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
+/** spec/cluster/remote-nodes.mu:222 */
+function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
-    if (word.kind === 'Connects') {
-      const { ring, gained: more, broken: fewer } = word
+    if (msg.kind === 'Connects') {
+      const { ring, gained: opened, broken: closed } = msg
       if (x.asked(82, same(ring, state.current))) {
-        connect(x, from2, intersect(more, state.listed), fewer)
+        connect(x, from2, intersect(opened, state.listed), closed)
         break matched
       }
     }
-    if (word.kind === 'Relays') {
-      const { satellite, tenure, account } = word
-      if (x.asked(83, isHeld(x, satellite, tenure, from2))) {
-        hear(x, satellite, account)
+    if (msg.kind === 'Relays') {
+      const { satellite, tenure: session, account: report } = msg
+      if (x.asked(83, isHeld(x, satellite, session, from2))) {
+        hear(x, satellite, report)
         break matched
       }
     }
-    if (word.kind === 'Noted') {
-      const { ring: ring2 } = word
+    if (msg.kind === 'Noted') {
+      const { ring: ring2 } = msg
       if (x.asked(84, same(ring2, state.current))) {
         state.silent = x.wrote(85, without(state.silent, setOf<NodeId>([from2])))
         state.capable = x.wrote(86, union(state.capable, setOf<NodeId>([from2])))
@@ -671,16 +677,16 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announ
         break matched
       }
     }
-    if (word.kind === 'GoesOn') {
-      const { ring: ring3 } = word
+    if (msg.kind === 'GoesOn') {
+      const { ring: ring3 } = msg
       if (x.asked(89, same(ring3, state.current) && state.lulling)) {
         state.lulling = x.wrote(90, false)
         state.excused = x.wrote(91, state.awaited)
         break matched
       }
     }
-    if (word.kind === 'GivesUp') {
-      const { ring: ring4, satellites } = word
+    if (msg.kind === 'GivesUp') {
+      const { ring: ring4, satellites } = msg
       if (x.asked(92, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
         state.overdue = x.wrote(93, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
@@ -696,75 +702,77 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announ
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:327 */
+/** spec/cluster/remote-nodes.mu:331 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
-  if (!x.asked(95, has(state.listed, node))) return x.refuse(95) // it is no satellite
+  if (!x.asked(95, has(state.listed, node))) return x.refuse(95) // the node is not a satellite
   state.switchedOff = x.wrote(96, union(state.switchedOff, setOf<NodeId>([node])))
   x.arm(suspicion, 30000)
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:334 */
+/** spec/cluster/remote-nodes.mu:338 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
   state.switchedOff = x.wrote(97, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:345 */
+/** spec/cluster/remote-nodes.mu:349 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(98, self === min(state.peers, '346:18'))) return x.refuse(98) // the first member says it
+  // only the member with the lowest id sends this
+  if (!x.asked(98, self === min(state.peers, '350:18'))) return x.refuse(98)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:350 */
+/** spec/cluster/remote-nodes.mu:354 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(99, self === min(state.peers, '351:18'))) return x.refuse(99) // the first member says it
+  // only the member with the lowest id sends this
+  if (!x.asked(99, self === min(state.peers, '355:18'))) return x.refuse(99)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:358 */
+/** spec/cluster/remote-nodes.mu:362 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
   state.notices = x.wrote(100, mapValues(keepKeys(cluster.hosts, state.linked), h => noticesOn(transition, h)))
 }
 
 /**
- * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the tenure.
- * (spec/cluster/remote-nodes.mu:363)
+ * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
+ * (spec/cluster/remote-nodes.mu:367)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '366:29').reported && !spared)) {
+  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '370:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const tenure = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '371:50').serial })
-    x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure, directive, notice }))
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '375:51').serial })
+    x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
-  if (!x.asked(102, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(102) // its tenure goes on
+  if (!x.asked(102, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(102) // the session continues
   state.liaisons = x.wrote(103, dropKeys(state.liaisons, setOf<NodeId>([node])))
   state.gained = x.wrote(104, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
   state.awaited = x.wrote(105, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:382 */
-function onPrepared(x: RemoteNodesWork, { satellite, tenure, directive, notice, call }: Prepared): void {
+/** spec/cluster/remote-nodes.mu:386 */
+function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
-    Direct$({ kind: 'Direct', tenure, directive, notice, call }),
+    Direct$({ kind: 'Direct', tenure: session, directive, notice, call }),
     intersect(setOf<NodeId>([satellite]), state.linked),
   )
 }
 
-/** spec/cluster/remote-nodes.mu:136 */
+/** spec/cluster/remote-nodes.mu:137 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -777,10 +785,10 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:197) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:199) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
-  // the next announcement has it
+  // nothing has changed, or an announcement is in flight
   if (!x.asked(5, !state.announcing && size(union(state.gained, state.broken)) !== 0)) return
   x.emit(Announce$({
     kind: 'Announce',
@@ -792,47 +800,47 @@ function announce(x: RemoteNodesWork): void {
 }
 
 /**
- * Applies a `Connects`: ends the tenures of the broken connections (`fewer`), and starts tenures for the new ones (`more`).
- * (spec/cluster/remote-nodes.mu:244)
+ * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
+ * (`opened`). (spec/cluster/remote-nodes.mu:247)
  */
-function connect(x: RemoteNodesWork, parent: NodeId, more: SortedSet<NodeId>, fewer: SortedSet<NodeId>): void {
+function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
-  for (const s of intersect(fewer, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '246:10').parent === parent)) {
+  for (const s of intersect(closed, keysOf(state.liaisons)).items) {
+    if (x.asked(9, valueAt(state.liaisons, s, '249:10').parent === parent)) {
       endTenure(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '248:15'))
-  for (const s2 of more.items) {
+  state.serial = x.wrote(10, int(state.serial + 1, '251:15'))
+  for (const s2 of opened.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
     }
     state.liaisons = x.wrote(12, put(state.liaisons, s2, Liaison$({ parent, serial: state.serial, reported: false })))
   }
-  if (!x.asked(13, parent === self)) return // another node enquires
+  if (!x.asked(13, parent === self)) return // another node is the parent
   state.announcing = x.wrote(14, false)
-  state.gained = x.wrote(15, without(state.gained, intersect(more, fewer)))
+  state.gained = x.wrote(15, without(state.gained, intersect(opened, closed)))
   x.send(
     Enquire$({
       kind: 'Enquire',
       tenure: Tenure$({ ring: state.current, serial: state.serial }),
       defined: state.defined,
     }),
-    intersect(more, state.linked),
+    intersect(opened, state.linked),
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:260) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:263) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '261:10').reported)) return // nothing was known
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '264:10').reported)) return // the satellite had not reported
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
- * Ends a tenure. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:266)
+ * Ends a session. A parent that is still connected to the satellite starts the next one.
+ * (spec/cluster/remote-nodes.mu:269)
  */
 function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
@@ -841,16 +849,16 @@ function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:273) */
-function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:276) */
+function hear(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
-    if (account.kind === 'WholeState') {
-      const { own } = account
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '275:33').reported)) {
+    if (report.kind === 'WholeState') {
+      const { own } = report
+      if (x.asked(20, !valueAt(state.liaisons, satellite, '278:33').reported)) {
         state.liaisons = x.wrote(
           21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '276:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '279:9'), { reported: true })),
         )
         state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
@@ -859,35 +867,35 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
           state.excused = x.wrote(26, emptySet<NodeId>())
         }
         if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '283:33'))
+          x.arm(patience, delay(state.grace, '286:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
       }
     }
-    if (account.kind === 'JobResult') {
-      const { job, ending } = account
-      if (x.asked(28, valueAt(state.liaisons, satellite, '286:36').reported)) {
+    if (report.kind === 'JobResult') {
+      const { job, ending } = report
+      if (x.asked(28, valueAt(state.liaisons, satellite, '289:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
-    if (account.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '291:28').reported)) {
+    if (report.kind === 'ShutdownWanted') {
+      if (x.asked(29, valueAt(state.liaisons, satellite, '294:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
     }
     {
-      // it is out of turn
+      // the report is out of sequence
       break matched
     }
   }
 }
 
 /**
- * Starts a round of `Noted`. Durable state is saved before a step's messages are sent, so `Noted` proves that `seen` is on disk.
- * (spec/cluster/remote-nodes.mu:297)
+ * Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
+ * disk. (spec/cluster/remote-nodes.mu:301)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -901,7 +909,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:308)
+ * outstanding. (spec/cluster/remote-nodes.mu:312)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -915,7 +923,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '315:7'))
+    x.arm(patience, delay(state.grace, '319:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -935,26 +943,26 @@ function review(x: RemoteNodesWork): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:338)
+ * once. (spec/cluster/remote-nodes.mu:342)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
   const lost = without(intersect(state.switchedOff, state.timed), keysOf(state.liaisons))
-  if (!x.asked(44, size(lost) !== 0)) return // none of them is missing
+  if (!x.asked(44, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
   state.switchedOff = x.wrote(45, without(state.switchedOff, lost))
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current tenure, with this parent. (spec/cluster/remote-nodes.mu:212) */
-function isHeld({ state }: RemoteNodesReading, satellite: NodeId, tenure: Tenure, parent: NodeId): boolean {
+/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:214) */
+function isHeld({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
-  if (l !== null) return l.parent === parent && same(tenure, Tenure$({ ring: state.current, serial: l.serial }))
+  if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:216 */
+/** spec/cluster/remote-nodes.mu:218 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '216:74').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '218:74').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -964,112 +972,112 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 137, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 138, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 139, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 140, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 141, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 198, column: 10, text: 'not announcing and gained + broken != {}', reason: 'the next announcement has it' },
-  /* 6 */ { kind: 'assign', file, line: 200, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 201, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 202, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 246, column: 10, text: 'liaisons[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 248, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 250, column: 10, text: 's in keys(liaisons)' },
-  /* 12 */ { kind: 'assign', file, line: 251, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 253, column: 10, text: 'parent == self', reason: 'another node enquires' },
-  /* 14 */ { kind: 'assign', file, line: 254, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 255, column: 5, text: 'gained := gained - more & fewer', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 261, column: 10, text: 'liaisons[satellite].reported', reason: 'nothing was known' },
-  /* 17 */ { kind: 'assign', file, line: 262, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 268, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 269, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 275, column: 29, text: 'not liaisons[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 276, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 277, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 278, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 279, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 281, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 281, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 283, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 286, column: 36, text: 'liaisons[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 291, column: 28, text: 'liaisons[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 298, column: 5, text: 'noting := unnoted', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 299, column: 5, text: 'unnoted := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 300, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 301, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 310, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 311, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 312, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 313, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 314, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 319, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 321, column: 8, text: 'excusable and not lulling' },
-  /* 41 */ { kind: 'if', file, line: 322, column: 8, text: 'lulling and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 323, column: 5, text: 'lulling := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 324, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'when', file, line: 340, column: 10, text: 'lost != {}', reason: 'none of them is missing' },
-  /* 45 */ { kind: 'assign', file, line: 341, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 46 */ { kind: 'when', file, line: 118, column: 10, text: 'stored is Some(s)', reason: 'nothing has changed yet' },
-  /* 47 */ { kind: 'assign', file, line: 119, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 48 */ { kind: 'assign', file, line: 122, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 49 */ { kind: 'assign', file, line: 123, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 50 */ { kind: 'when', file, line: 124, column: 10, text: 'phase == Tracking', reason: 'all members store it before they say what they miss' },
-  /* 51 */ { kind: 'assign', file, line: 125, column: 5, text: 'revised := true', field: 'revised' },
-  /* 52 */ { kind: 'assign', file, line: 127, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 53 */ { kind: 'assign', file, line: 134, column: 5, text: 'current := ring', field: 'current' },
-  /* 54 */ { kind: 'when', file, line: 148, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'there is nothing to agree on' },
-  /* 55 */ { kind: 'when', file, line: 152, column: 10, text: 'word is Misses(ring, satellites, theirs) and ring == current and from in peers', reason: 'it is for another machine, or of an earlier ring' },
-  /* 56 */ { kind: 'when', file, line: 152, column: 55, text: 'ring == current and from in peers', reason: 'it is for another machine, or of an earlier ring' },
-  /* 57 */ { kind: 'assign', file, line: 154, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 58 */ { kind: 'if', file, line: 155, column: 8, text: 'satellites != None' },
-  /* 59 */ { kind: 'assign', file, line: 155, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 60 */ { kind: 'assign', file, line: 156, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 61 */ { kind: 'if', file, line: 157, column: 8, text: 'capable == peers' },
-  /* 62 */ { kind: 'if', file, line: 161, column: 8, text: 'phase == Dormant' },
-  /* 63 */ { kind: 'assign', file, line: 162, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 64 */ { kind: 'assign', file, line: 163, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 65 */ { kind: 'assign', file, line: 164, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 66 */ { kind: 'if', file, line: 167, column: 10, text: 'capable != peers' },
-  /* 67 */ { kind: 'assign', file, line: 170, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 68 */ { kind: 'assign', file, line: 171, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 69 */ { kind: 'assign', file, line: 172, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 70 */ { kind: 'if', file, line: 173, column: 8, text: 'acts or overdue != None' },
-  /* 71 */ { kind: 'assign', file, line: 173, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 72 */ { kind: 'assign', file, line: 176, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 73 */ { kind: 'assign', file, line: 177, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 74 */ { kind: 'assign', file, line: 184, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 75 */ { kind: 'when', file, line: 185, column: 10, text: 'phase == Tracking', reason: 'the next ring hears of it' },
-  /* 76 */ { kind: 'assign', file, line: 186, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 77 */ { kind: 'assign', file, line: 190, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 78 */ { kind: 'when', file, line: 191, column: 10, text: 'phase == Tracking', reason: 'the next ring does not hear of it' },
-  /* 79 */ { kind: 'assign', file, line: 192, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 80 */ { kind: 'assign', file, line: 193, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 81 */ { kind: 'when', file, line: 206, column: 10, text: 'isHeld(satellite, tenure, self)', reason: 'of an earlier tenure' },
-  /* 82 */ { kind: 'where', file, line: 222, column: 41, text: 'ring == current' },
-  /* 83 */ { kind: 'where', file, line: 223, column: 48, text: 'isHeld(satellite, tenure, from)' },
-  /* 84 */ { kind: 'where', file, line: 224, column: 25, text: 'ring == current' },
-  /* 85 */ { kind: 'assign', file, line: 225, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 86 */ { kind: 'assign', file, line: 226, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 87 */ { kind: 'if', file, line: 227, column: 12, text: 'silent == {}' },
-  /* 88 */ { kind: 'assign', file, line: 227, column: 27, text: 'noting := {}', field: 'noting' },
-  /* 89 */ { kind: 'where', file, line: 229, column: 26, text: 'ring == current and lulling' },
-  /* 90 */ { kind: 'assign', file, line: 230, column: 9, text: 'lulling := false', field: 'lulling' },
-  /* 91 */ { kind: 'assign', file, line: 231, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 92 */ { kind: 'where', file, line: 233, column: 39, text: 'ring == current and acts and satellites meets timed' },
-  /* 93 */ { kind: 'assign', file, line: 235, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 94 */ { kind: 'assign', file, line: 236, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 95 */ { kind: 'when', file, line: 328, column: 10, text: 'node in listed', reason: 'it is no satellite' },
-  /* 96 */ { kind: 'assign', file, line: 329, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 97 */ { kind: 'assign', file, line: 334, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 98 */ { kind: 'when', file, line: 346, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 99 */ { kind: 'when', file, line: 351, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 100 */ { kind: 'assign', file, line: 359, column: 5, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 101 */ { kind: 'if', file, line: 366, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
-  /* 102 */ { kind: 'when', file, line: 374, column: 10, text: 'directive == Dismiss', reason: 'its tenure goes on' },
-  /* 103 */ { kind: 'assign', file, line: 375, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
-  /* 104 */ { kind: 'assign', file, line: 376, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 105 */ { kind: 'assign', file, line: 377, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 138, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 139, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 140, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 141, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 142, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'when', file, line: 200, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 6 */ { kind: 'assign', file, line: 202, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 203, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 204, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 249, column: 10, text: 'liaisons[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 251, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 253, column: 10, text: 's in keys(liaisons)' },
+  /* 12 */ { kind: 'assign', file, line: 254, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 256, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 14 */ { kind: 'assign', file, line: 257, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 258, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 264, column: 10, text: 'liaisons[satellite].reported', reason: 'the satellite had not reported' },
+  /* 17 */ { kind: 'assign', file, line: 265, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 271, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 272, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 278, column: 29, text: 'not liaisons[satellite].reported' },
+  /* 21 */ { kind: 'assign', file, line: 279, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 280, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
+  /* 23 */ { kind: 'assign', file, line: 281, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 24 */ { kind: 'assign', file, line: 282, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 25 */ { kind: 'if', file, line: 284, column: 12, text: 'satellite in excused' },
+  /* 26 */ { kind: 'assign', file, line: 284, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 27 */ { kind: 'if', file, line: 286, column: 12, text: 'satellite in timed' },
+  /* 28 */ { kind: 'where', file, line: 289, column: 36, text: 'liaisons[satellite].reported' },
+  /* 29 */ { kind: 'where', file, line: 294, column: 28, text: 'liaisons[satellite].reported' },
+  /* 30 */ { kind: 'assign', file, line: 302, column: 5, text: 'noting := unnoted', field: 'noting' },
+  /* 31 */ { kind: 'assign', file, line: 303, column: 5, text: 'unnoted := {}', field: 'unnoted' },
+  /* 32 */ { kind: 'assign', file, line: 304, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 33 */ { kind: 'assign', file, line: 305, column: 5, text: 'revised := false', field: 'revised' },
+  /* 34 */ { kind: 'if', file, line: 314, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
+  /* 35 */ { kind: 'assign', file, line: 315, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 36 */ { kind: 'if', file, line: 316, column: 8, text: 'timed == {}' },
+  /* 37 */ { kind: 'if', file, line: 317, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 38 */ { kind: 'assign', file, line: 318, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 39 */ { kind: 'assign', file, line: 323, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 40 */ { kind: 'if', file, line: 325, column: 8, text: 'excusable and not lulling' },
+  /* 41 */ { kind: 'if', file, line: 326, column: 8, text: 'lulling and not excusable' },
+  /* 42 */ { kind: 'assign', file, line: 327, column: 5, text: 'lulling := excusable', field: 'lulling' },
+  /* 43 */ { kind: 'if', file, line: 328, column: 8, text: 'silent == {} and missing == excused' },
+  /* 44 */ { kind: 'when', file, line: 344, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 45 */ { kind: 'assign', file, line: 345, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 46 */ { kind: 'when', file, line: 119, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 47 */ { kind: 'assign', file, line: 120, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 48 */ { kind: 'assign', file, line: 123, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 49 */ { kind: 'assign', file, line: 124, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 50 */ { kind: 'when', file, line: 125, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 51 */ { kind: 'assign', file, line: 126, column: 5, text: 'revised := true', field: 'revised' },
+  /* 52 */ { kind: 'assign', file, line: 128, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 53 */ { kind: 'assign', file, line: 135, column: 5, text: 'current := ring', field: 'current' },
+  /* 54 */ { kind: 'when', file, line: 149, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 55 */ { kind: 'when', file, line: 153, column: 10, text: 'msg is Misses(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 56 */ { kind: 'when', file, line: 153, column: 54, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 57 */ { kind: 'assign', file, line: 155, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 58 */ { kind: 'if', file, line: 156, column: 8, text: 'satellites != None' },
+  /* 59 */ { kind: 'assign', file, line: 156, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 60 */ { kind: 'assign', file, line: 157, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 61 */ { kind: 'if', file, line: 158, column: 8, text: 'capable == peers' },
+  /* 62 */ { kind: 'if', file, line: 162, column: 8, text: 'phase == Dormant' },
+  /* 63 */ { kind: 'assign', file, line: 163, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 64 */ { kind: 'assign', file, line: 164, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 65 */ { kind: 'assign', file, line: 165, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 66 */ { kind: 'if', file, line: 169, column: 10, text: 'capable != peers' },
+  /* 67 */ { kind: 'assign', file, line: 172, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 68 */ { kind: 'assign', file, line: 173, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 69 */ { kind: 'assign', file, line: 174, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 70 */ { kind: 'if', file, line: 175, column: 8, text: 'acts or overdue != None' },
+  /* 71 */ { kind: 'assign', file, line: 175, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 72 */ { kind: 'assign', file, line: 178, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 73 */ { kind: 'assign', file, line: 179, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 74 */ { kind: 'assign', file, line: 186, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 75 */ { kind: 'when', file, line: 187, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 76 */ { kind: 'assign', file, line: 188, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 77 */ { kind: 'assign', file, line: 192, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 78 */ { kind: 'when', file, line: 193, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 79 */ { kind: 'assign', file, line: 194, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 80 */ { kind: 'assign', file, line: 195, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 81 */ { kind: 'when', file, line: 208, column: 10, text: 'isHeld(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 82 */ { kind: 'where', file, line: 224, column: 44, text: 'ring == current' },
+  /* 83 */ { kind: 'where', file, line: 225, column: 48, text: 'isHeld(satellite, session, from)' },
+  /* 84 */ { kind: 'where', file, line: 226, column: 25, text: 'ring == current' },
+  /* 85 */ { kind: 'assign', file, line: 227, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 86 */ { kind: 'assign', file, line: 228, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 87 */ { kind: 'if', file, line: 229, column: 12, text: 'silent == {}' },
+  /* 88 */ { kind: 'assign', file, line: 229, column: 27, text: 'noting := {}', field: 'noting' },
+  /* 89 */ { kind: 'where', file, line: 231, column: 26, text: 'ring == current and lulling' },
+  /* 90 */ { kind: 'assign', file, line: 232, column: 9, text: 'lulling := false', field: 'lulling' },
+  /* 91 */ { kind: 'assign', file, line: 233, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 92 */ { kind: 'where', file, line: 235, column: 39, text: 'ring == current and acts and satellites meets timed' },
+  /* 93 */ { kind: 'assign', file, line: 237, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 94 */ { kind: 'assign', file, line: 238, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 95 */ { kind: 'when', file, line: 332, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 96 */ { kind: 'assign', file, line: 333, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 97 */ { kind: 'assign', file, line: 338, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 98 */ { kind: 'when', file, line: 350, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 99 */ { kind: 'when', file, line: 355, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 100 */ { kind: 'assign', file, line: 363, column: 5, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 101 */ { kind: 'if', file, line: 370, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
+  /* 102 */ { kind: 'when', file, line: 378, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 103 */ { kind: 'assign', file, line: 379, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
+  /* 104 */ { kind: 'assign', file, line: 380, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 105 */ { kind: 'assign', file, line: 381, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1117,7 +1125,7 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
   draft: (before, write) => produce<RemoteNodesState, Open<RemoteNodesState>>(before, write),
 }
 
-/** spec/cluster/remote-nodes.mu:46 */
+/** spec/cluster/remote-nodes.mu:47 */
 export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   hears: CibLoaded
     | SaveCib
@@ -1148,7 +1156,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '32832b9a864cb3d7aefbadafb7ee1c9280a87d3be8095fd3f2b8585a1895a289',
+  hash: '2b17e84a23a863260c787cb3a8f9d9453a96b98a3810bd0cc84778307923c969',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -101,18 +101,18 @@ import {
 /**
  * Replicates the configuration and orders requests, in the role of pacemaker-based.
  *
- * On a new ring, each member multicasts its revision (`Offers`). Unless all have the same, the member with the newest sends its
- * configuration (`Hands`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
- * there is a conflict: the member preserves the loser on disk and reports it (`KeepsAside`).
+ * On a new ring, each member multicasts its revision (`RevisionOffer`). Unless all have the same, the member with the newest sends its
+ * configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
+ * there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
  *
- * A request (`Ask`) is multicast as `Asked`. Every member applies it in the ring's total order, stores the result and multicasts
- * `Applied`. The request is acknowledged (`Answer`) only when all members have confirmed it, because a node's delivery of its own
- * message does not prove that any other node has delivered it. Changes of the configuration need quorum.
+ * A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
+ * and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
+ * delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum.
  *
- * Invariants, from the monitor `ChangesKept` in `promises` and from cluster/models/edits:
+ * Invariants, from the monitor `ChangesKept` in `cluster/properties` and from cluster/models/edits:
  *
  * - An acknowledged change is never replaced by an ancestor (`neverReverted`), and the loser of a conflict is preserved (`loserKept`).
- * See `PairChanges` and `ClusterLostDisk` (cluster/models/combined-faults).
+ * See `PairChanges` and `ClusterLostDisk` (cluster/models/configuration-changes).
  * - If quorums intersect, every later quorate ring has each acknowledged change (`neverMissed`). See `ClusterTornChange`.
  * - Of two edits of the same revision at most one succeeds (`oneWinner`), none is applied twice (`appliedOnce`), and one that is
  * reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.
@@ -140,7 +140,7 @@ export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored 
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
- * Comes before the `Answer` to an edit whose base is not the cluster's revision. The edit will never take effect.
+ * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
  * (spec/cluster/replication.mu:42)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
@@ -163,7 +163,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `Offers`. (spec/cluster/replication.mu:72) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:72) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean }
 
 export const StoredShape: RecordShape = {
@@ -420,7 +420,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, 
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '21129ff1a9b52007b016829e961f7f24f5fb9cde2a22d7df64cbe1ce3ec04f2e',
+  hash: 'baa1517ad02e30548895a2b4483fb5dd802e868f7693dd8590b5d0cd29e4afad',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -534,7 +534,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('Announced', () => onlyFor(
       'word',
       ['HasDigest', 'Offers', 'Hands', 'KeepsAside', 'Asked', 'Applied'],
-      'it is for another machine, or of an earlier ring',
+      'the message is for another machine, or from an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
     .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
@@ -547,7 +547,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication.mu:144 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(34, stored !== null)) return x.refuse(34) // the CIB of the command line counts
+  if (!x.asked(34, stored !== null)) return x.refuse(34) // no CIB is stored, so the initial one applies
   if (stored !== null) {
     state.loaded = x.wrote(35, List.of<Configuration>(stored.current))
     state.discarded = x.wrote(36, stored.discarded)
@@ -558,7 +558,7 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
 /** spec/cluster/replication.mu:150 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(37, size(state.loaded) === 0)) return x.refuse(37) // the cluster has its own
+  if (!x.asked(37, size(state.loaded) === 0)) return x.refuse(37) // a stored CIB was loaded
   state.loaded = x.wrote(
     38,
     List.of<Configuration>(
@@ -603,7 +603,7 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 /** spec/cluster/replication.mu:188 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(48, same(ring, state.synced))) return x.refuse(48) // of an earlier ring
+  if (!x.asked(48, same(ring, state.synced))) return x.refuse(48) // the input is from an earlier ring
   if (x.asked(49, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
@@ -617,21 +617,21 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
 }
 
 /** spec/cluster/replication.mu:196 */
-function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void {
+function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
-    if (word.kind === 'HasDigest') {
-      const { ring, digest } = word
+    if (msg.kind === 'HasDigest') {
+      const { ring, digest } = msg
       if (x.asked(50, same(ring, state.synced))) {
         state.digests = x.wrote(51, put(state.digests, from2, digest))
         break matched
       }
     }
-    if (word.kind === 'Offers') {
-      const { ring: ring2, revision: theirs, served: running } = word
+    if (msg.kind === 'Offers') {
+      const { ring: ring2, revision: theirs, served: running } = msg
       if (x.asked(52, same(ring2, state.synced))) {
         state.offers = x.wrote(53, put(state.offers, from2, Offer$({ revision: theirs, served: running })))
-        // not all have made their offer
+        // some members have not offered their revision yet
         if (!x.asked(54, subset(state.replicas, keysOf(state.offers)))) return x.refuse(54)
         if (x.asked(55, allHaveIt(x))) {
           adopt(x, configuration(x))
@@ -645,34 +645,34 @@ function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void 
         break matched
       }
     }
-    if (word.kind === 'Hands') {
-      const { ring: ring3, configuration: given2 } = word
+    if (msg.kind === 'Hands') {
+      const { ring: ring3, configuration: given2 } = msg
       if (x.asked(58, same(ring3, state.synced))) {
         adopt(x, given2)
         break matched
       }
     }
-    if (word.kind === 'KeepsAside') {
-      const { revisions } = word
+    if (msg.kind === 'KeepsAside') {
+      const { revisions } = msg
       state.conflicts = x.wrote(59, put(state.conflicts, from2, revisions))
       break matched
     }
-    if (word.kind === 'Asked') {
-      const { id, order, base } = word
+    if (msg.kind === 'Asked') {
+      const { id, order, base } = msg
       if (x.asked(60, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
-    if (word.kind === 'Applied') {
-      const { asker, id: id2 } = word
+    if (msg.kind === 'Applied') {
+      const { asker, id: id2 } = msg
       if (x.asked(61, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     {
-      x.ignore('it is for another machine, or of an earlier ring')
+      x.ignore('the message is for another machine, or from an earlier ring')
       break matched
     }
   }
@@ -702,7 +702,7 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
 /** spec/cluster/replication.mu:270 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(68, !has(keysOf(state.pending), id))) return x.refuse(68) // it is on its way
+  if (!x.asked(68, !has(keysOf(state.pending), id))) return x.refuse(68) // the request is already pending
   if (x.asked(69, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
@@ -728,7 +728,7 @@ function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   state.pending = x.wrote(73, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `nodelist` has decided. (spec/cluster/replication.mu:406) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:406) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = reseated(Seating$({ nodes: before2.cluster.cib.nodes, hosts: before2.cluster.hosts }), added, removed)
@@ -772,7 +772,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '247:50'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '247:49'))),
       }),
     }))
   }
@@ -830,7 +830,8 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (x.asked(10, allowed)) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: from2, id }) }))
   }
-  if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return // it is not ours, or was withdrawn
+  // the request is from another node, or was withdrawn
+  if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     12,
     put(state.pending, id, alter(valueAt(state.pending, id, '303:5'), { waiting: state.replicas })),
@@ -902,7 +903,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
-  // it is of this ring, or the first CIB
+  // the revision is from this ring, or is the initial CIB
   if (!x.asked(25, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
@@ -912,7 +913,8 @@ function confirmEpoch(x: ReplicatorWork): void {
 /** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:354) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
-  if (!x.asked(26, valueAt(state.pending, id, '355:10').waiting !== null)) return // of an earlier ring
+  // the input is from an earlier ring
+  if (!x.asked(26, valueAt(state.pending, id, '355:10').waiting !== null)) return
   const waiting = without(valueAt(state.pending, id, '356:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
   state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '357:5'), { waiting })))
   if (x.asked(28, size(waiting) === 0)) {
@@ -1073,7 +1075,7 @@ const sitesOfReplicator: readonly Site[] = [
   /* 8 */ { kind: 'where', file, line: 298, column: 38, text: 'not granted' },
   /* 9 */ { kind: 'if', file, line: 299, column: 15, text: 'allowed' },
   /* 10 */ { kind: 'if', file, line: 301, column: 8, text: 'allowed' },
-  /* 11 */ { kind: 'when', file, line: 302, column: 10, text: 'from == self and id in keys(pending)', reason: 'it is not ours, or was withdrawn' },
+  /* 11 */ { kind: 'when', file, line: 302, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
   /* 12 */ { kind: 'assign', file, line: 303, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
   /* 13 */ { kind: 'if', file, line: 304, column: 8, text: 'revision() != before' },
   /* 14 */ { kind: 'assign', file, line: 304, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
@@ -1087,8 +1089,8 @@ const sitesOfReplicator: readonly Site[] = [
   /* 22 */ { kind: 'if', file, line: 328, column: 8, text: 'edit.content == Unchanged' },
   /* 23 */ { kind: 'if', file, line: 330, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
   /* 24 */ { kind: 'if', file, line: 333, column: 8, text: 'edit.resolves' },
-  /* 25 */ { kind: 'when', file, line: 347, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'it is of this ring, or the first CIB' },
-  /* 26 */ { kind: 'when', file, line: 355, column: 10, text: 'pending[id].waiting != None', reason: 'of an earlier ring' },
+  /* 25 */ { kind: 'when', file, line: 347, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 26 */ { kind: 'when', file, line: 355, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
   /* 27 */ { kind: 'assign', file, line: 357, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
   /* 28 */ { kind: 'if', file, line: 358, column: 8, text: 'waiting == {}' },
   /* 29 */ { kind: 'if', file, line: 364, column: 8, text: 'decided and not done' },
@@ -1096,10 +1098,10 @@ const sitesOfReplicator: readonly Site[] = [
   /* 31 */ { kind: 'assign', file, line: 369, column: 5, text: 'pending := pending - { id }', field: 'pending' },
   /* 32 */ { kind: 'assign', file, line: 401, column: 5, text: 'discarded := []', field: 'discarded' },
   /* 33 */ { kind: 'assign', file, line: 402, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 34 */ { kind: 'when', file, line: 145, column: 10, text: 'stored is Some(s)', reason: 'the CIB of the command line counts' },
+  /* 34 */ { kind: 'when', file, line: 145, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
   /* 35 */ { kind: 'assign', file, line: 146, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
   /* 36 */ { kind: 'assign', file, line: 147, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 37 */ { kind: 'when', file, line: 151, column: 10, text: 'loaded == []', reason: 'the cluster has its own' },
+  /* 37 */ { kind: 'when', file, line: 151, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
   /* 38 */ { kind: 'assign', file, line: 152, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
   /* 39 */ { kind: 'assign', file, line: 172, column: 21, text: 'become Syncing', field: 'phase' },
   /* 40 */ { kind: 'assign', file, line: 174, column: 5, text: 'become Syncing', field: 'phase' },
@@ -1110,13 +1112,13 @@ const sitesOfReplicator: readonly Site[] = [
   /* 45 */ { kind: 'assign', file, line: 179, column: 5, text: 'conflicts := {}', field: 'conflicts' },
   /* 46 */ { kind: 'if', file, line: 181, column: 10, text: 'isPerishable(p.order)' },
   /* 47 */ { kind: 'assign', file, line: 184, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 189, column: 10, text: 'ring == synced', reason: 'of an earlier ring' },
+  /* 48 */ { kind: 'when', file, line: 189, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
   /* 49 */ { kind: 'if', file, line: 190, column: 8, text: 'config.comparesDigests' },
   /* 50 */ { kind: 'where', file, line: 198, column: 37, text: 'ring == synced' },
   /* 51 */ { kind: 'assign', file, line: 198, column: 55, text: 'digests[from] := digest', field: 'digests' },
   /* 52 */ { kind: 'where', file, line: 199, column: 43, text: 'ring == synced' },
   /* 53 */ { kind: 'assign', file, line: 200, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
-  /* 54 */ { kind: 'when', file, line: 201, column: 14, text: 'replicas subset keys(offers)', reason: 'not all have made their offer' },
+  /* 54 */ { kind: 'when', file, line: 201, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
   /* 55 */ { kind: 'if', file, line: 202, column: 12, text: 'allHaveIt()' },
   /* 56 */ { kind: 'if', file, line: 204, column: 19, text: 'self == newest()' },
   /* 57 */ { kind: 'assign', file, line: 207, column: 9, text: 'offers := {}', field: 'offers' },
@@ -1130,7 +1132,7 @@ const sitesOfReplicator: readonly Site[] = [
   /* 65 */ { kind: 'when', file, line: 259, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
   /* 66 */ { kind: 'assign', file, line: 260, column: 5, text: 'served := true', field: 'served' },
   /* 67 */ { kind: 'if', file, line: 262, column: 8, text: 'revision().ring.seq == 0' },
-  /* 68 */ { kind: 'when', file, line: 271, column: 10, text: 'id not in keys(pending)', reason: 'it is on its way' },
+  /* 68 */ { kind: 'when', file, line: 271, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
   /* 69 */ { kind: 'if', file, line: 272, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
   /* 70 */ { kind: 'assign', file, line: 277, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
   /* 71 */ { kind: 'if', file, line: 278, column: 8, text: 'phase == Accepting' },
@@ -1181,7 +1183,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '87e9c6721ce803b1f8c8d4179bccb7e49ec604b0f3c941973c0fc1a795ea0ae6',
+  hash: '1e413668aff724988414a114446538b7c88282ccdaa3841c993f858363d86337',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

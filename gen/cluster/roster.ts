@@ -25,7 +25,7 @@ import { type Cib, type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
 import type { Options } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 
-/** Maintains the mapping from node ids to the CIB's nodes as `nodelist` adds and removes nodes. */
+/** Maintains the mapping from node ids to the CIB's nodes as `cluster/nodelist` adds and removes nodes. */
 
 const file = 'spec/cluster/roster.mu'
 const { itemAt, valueAt } = partialOps(file)
@@ -47,7 +47,7 @@ const Roster$ = maker<Roster>('quorate', 'names', 'gone')
 const Seating$ = maker<Seating>('nodes', 'hosts')
 
 /**
- * The input for `nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
+ * The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
  * (spec/cluster/roster.mu:12)
  */
 export function rosterOf(cib: Cib, hosts: SortedMap<NodeId, number>, members: SortedSet<NodeId>): Roster {
@@ -85,10 +85,12 @@ export function reseated(before2: Seating, added: SortedMap<NodeId, NodeEntry>, 
       nodes = concat(concat(take(nodes, at2), List.of<NodeEntry>(entry)), drop(nodes, at2))
     }
   }
-  const places = mapOf<string, number>(indices(nodes).items.map(h2 => [itemAt(nodes, h2, '37:18').name, h2] as const))
+  const hostByName = mapOf<string, number>(
+    indices(nodes).items.map(h2 => [itemAt(nodes, h2, '37:22').name, h2] as const),
+  )
   const stay = mapValues(
     dropKeys(before2.hosts, removed),
-    h3 => valueAt(places, itemAt(before2.nodes, h3, '38:26').name, '38:19'),
+    h3 => valueAt(hostByName, itemAt(before2.nodes, h3, '38:30').name, '38:19'),
   )
-  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(places, entry2.name, '39:51'))) })
+  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '39:51'))) })
 }

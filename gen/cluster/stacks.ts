@@ -124,9 +124,9 @@ function react(name: string): Reaction<ControllerWordsWork> {
 }
 
 /** spec/cluster/stacks.mu:59 */
-function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
+function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
   const { config } = x
-  const body2 = written(word)
+  const body2 = written(msg)
   const count = int(div(int(sizeOf(body2) - 1, '61:18'), config.largestPart, '61:17') + 1, '61:17')
   if (x.asked(5, count === 1)) {
     say(x, 1, body2)
@@ -149,14 +149,14 @@ function onRegular(x: ControllerWordsWork): void {
 
 /** spec/cluster/stacks.mu:76 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
-  if (!x.asked(7, payload.kind === 'GroupMcast')) return x.refuse(7) // it is not for controllers
+  if (!x.asked(7, payload.kind === 'GroupMcast')) return x.refuse(7) // the message is not for the controllers' group
   if (payload.kind === 'GroupMcast') {
     const { group, pid, body: body2 } = payload
-    if (!x.asked(8, group === controllers)) return x.refuse(8) // it is not for controllers
+    if (!x.asked(8, group === controllers)) return x.refuse(8) // the message is not for the controllers' group
     if (x.asked(9, pid < mostParts)) {
       hear(x, body2, peer)
     } else {
-      assemble(x, body2, mod(pid, mostParts, '81:22'), div(pid, mostParts, '81:41'), peer)
+      assemble(x, body2, mod(pid, mostParts, '82:22'), div(pid, mostParts, '82:41'), peer)
     }
   } else {}
 }
@@ -169,24 +169,25 @@ function say(x: ControllerWordsWork, pid: number, body2: string): void {
   }))
 }
 
-/** Adds a fragment, and delivers the message after the last one. (spec/cluster/stacks.mu:85) */
+/** Adds a fragment, and delivers the message after the last one. (spec/cluster/stacks.mu:86) */
 function assemble(x: ControllerWordsWork, body2: string, index: number, count: number, peer: NodeId): void {
   const { state } = x
   const before2 = index === 0 ? List.of<string>() : get(state.begun, peer) ?? List.of<string>()
   state.begun = x.wrote(0, dropKeys(state.begun, setOf<NodeId>([peer])))
-  if (!x.asked(1, size(before2) === index && index < count)) return // its beginning was on another ring
-  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '89:10') < largestWord)) return // no CIB is so large
-  if (x.asked(3, int(index + 1, '90:8') < count)) {
+  if (!x.asked(1, size(before2) === index && index < count)) return // the first fragments were sent on another ring
+  // the message exceeds the size limit
+  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '90:10') < largestWord)) return
+  if (x.asked(3, int(index + 1, '91:8') < count)) {
     state.begun = x.wrote(4, put(state.begun, peer, append(before2, body2)))
   } else {
     hear(x, joined(append(before2, body2)), peer)
   }
 }
 
-/** spec/cluster/stacks.mu:96 */
+/** spec/cluster/stacks.mu:97 */
 function hear(x: ControllerWordsWork, body2: string, peer: NodeId): void {
-  for (const word of read(body2).items) {
-    x.emit(Announced$({ kind: 'Announced', word, from: peer }))
+  for (const msg of read(body2).items) {
+    x.emit(Announced$({ kind: 'Announced', word: msg, from: peer }))
   }
 }
 
@@ -201,16 +202,16 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 87, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
-  /* 1 */ { kind: 'when', file, line: 88, column: 10, text: 'size(before) == index and index < count', reason: 'its beginning was on another ring' },
-  /* 2 */ { kind: 'when', file, line: 89, column: 10, text: 'sum(sizeOf(one) for one in before) < largestWord', reason: 'no CIB is so large' },
-  /* 3 */ { kind: 'if', file, line: 90, column: 8, text: 'index + 1 < count' },
-  /* 4 */ { kind: 'assign', file, line: 91, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 0 */ { kind: 'assign', file, line: 88, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 1 */ { kind: 'when', file, line: 89, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
+  /* 2 */ { kind: 'when', file, line: 90, column: 10, text: 'sum(sizeOf(one) for one in before) < largestWord', reason: 'the message exceeds the size limit' },
+  /* 3 */ { kind: 'if', file, line: 91, column: 8, text: 'index + 1 < count' },
+  /* 4 */ { kind: 'assign', file, line: 92, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
   /* 5 */ { kind: 'if', file, line: 62, column: 8, text: 'count == 1' },
   /* 6 */ { kind: 'assign', file, line: 75, column: 16, text: 'begun := {}', field: 'begun' },
-  /* 7 */ { kind: 'when', file, line: 77, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'it is not for controllers' },
-  /* 8 */ { kind: 'when', file, line: 77, column: 57, text: 'group == controllers', reason: 'it is not for controllers' },
-  /* 9 */ { kind: 'if', file, line: 78, column: 8, text: 'pid < mostParts' },
+  /* 7 */ { kind: 'when', file, line: 77, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 8 */ { kind: 'when', file, line: 77, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 9 */ { kind: 'if', file, line: 79, column: 8, text: 'pid < mostParts' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -240,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '6afc57b6c5282eaf3377838337a09016e09dc20fa4672321a5c4d5ad04f84342',
+  hash: 'cd4276f0e5d61df5fe757bfa722293bf3cb85a87d5031ccc0bfc7edd546a248c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -33,7 +33,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
 /**
  * The reaction to a lost ticket, which has a deadline because another site will take over. A transition normally waits for all actions
  * of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
- * `LeaseBesideStuck` (cluster/models/combined-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
+ * `LeaseBesideStuck` (cluster/models/leases) checks this as `stops`, and `PairRevokes` checks `isVacated` as `vacantMeansStopped`.
  */
 
 const file = 'spec/cluster/ticket-loss.mu'
@@ -238,8 +238,9 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 }
 
 /**
- * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A probe may
- * find such a resource active on a node whose daemon has restarted. (spec/cluster/ticket-loss.mu:134)
+ * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/constraints/unowned`). A
+ * probe may find such a resource active on a node whose daemon has restarted.
+ * (spec/cluster/ticket-loss.mu:134)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2

@@ -5,13 +5,15 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker, same } from '../../src/core/value.ts'
 import type { Order } from '../cluster/controller.ts'
 
-/** How a node answers the request `resources-ticket` of the ticket member beside it. */
+/**
+ * Converts the `resources-ticket` requests of the ticket member on the same machine to cluster requests, and computes their answers.
+ */
 
 const file = 'spec/cluster/ticket-requests.mu'
 const { unmatched } = partialOps(file)
 
 /**
- * What the answer to a request depends on. `until` identifies the lease, `ring` is a sequence number, and `entry` is in `Cib.tickets`.
+ * The facts on which an answer depends. `until` identifies the lease, `ring` is a sequence number, and `entry` is in `Cib.tickets`.
  * (spec/cluster/ticket-requests.mu:20)
  */
 export type TicketSituation = Rec & {
@@ -41,7 +43,7 @@ const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
 const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
 
 /**
- * `validFor` is what is left of the lease when the request arrives; a grant without one lasts while the cluster runs.
+ * `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
  * (spec/cluster/ticket-requests.mu:6)
  */
 export function ticketOrder(ticket: string, granted: boolean, standby: boolean, validFor: number | null): Order {
@@ -60,7 +62,7 @@ export function ticketOrder(ticket: string, granted: boolean, standby: boolean, 
 }
 
 /**
- * The entry of the ticket in `Cib.tickets` after this order: whether it is on standby, or `None` if it is revoked.
+ * The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked.
  * (spec/cluster/ticket-requests.mu:13)
  */
 export function entryAfter(order: Order): boolean | null {
@@ -88,7 +90,7 @@ export function isInEffect(now: TicketSituation, done2: TicketSituation | null):
 }
 
 /**
- * Whether the answer says that the resources have stopped. `vacant` is the controller's entry for the ticket.
+ * Whether the answer reports that the resources have stopped. `vacant` is the controller's entry for the ticket.
  * (spec/cluster/ticket-requests.mu:26)
  */
 export function answersStopped(order: Order, vacant: boolean | null): boolean | null {

@@ -74,7 +74,7 @@ const Foreign$ = maker<Foreign>('version')
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
 /**
- * Increment this, and the number in the group's name in `cluster-nodes`, whenever the messages or the decisions derived from them
+ * Increment this, and the number in the group's name in `cluster/stacks`, whenever the messages or the decisions derived from them
  * change.
  */
 export const protocolVersion: number = 3
@@ -131,7 +131,7 @@ function react(name: string): Reaction<VersionsWork> {
     .with('Deliver', () => onlyFor(
       'payload',
       ['GroupMcast'],
-      'it shows no other version',
+      'the message shows no other version',
       (x, { body }) => onDeliver(x, body as Deliver),
     ))
     .otherwise(() => ignoring('not handled here'))
@@ -178,7 +178,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
       }
     }
     {
-      x.ignore('it shows no other version')
+      x.ignore('the message shows no other version')
       break matched
     }
   }
@@ -228,7 +228,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '956f86d3aa60d44d5d9f7d41ae724ee507674f55e4d8be102e6203d25749ef8b',
+  hash: '14b689bbe580b431115967ecd6b01db27573d91e479e74a7b672cbe11d643f56',
   config: settings.fields,
   phases: [],
   state: rules.state,

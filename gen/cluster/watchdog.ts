@@ -69,12 +69,13 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
  * nodes has answered with `HeartbeatAck`. Each heartbeat announces the node's deadline: the longest time from the last renewal to its
  * reset.
  *
- * To fence a lost node, a member multicasts `AwaitsReset`. Every member waits for at least the deadline, and then multicasts `Waited`.
- * The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities intersect, so its
- * lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node notices the partition.
+ * To fence a lost node, a member multicasts `ResetWaitRequest`. Every member waits for at least the deadline, and then multicasts
+ * `ResetWaitDone`. The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities
+ * intersect, so its lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node
+ * notices the partition.
  *
- * cluster/models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
- * rests on these assumptions, each with a model that shows the violation without it:
+ * cluster/models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and
+ * others). That rests on these assumptions, each with a model that shows the violation without it:
  *
  * - The device resets the machine within its timeout (`WatchdogSlowDevice`), even after the daemon has died (`WatchdogStopsOnClose`).
  * - No other process feeds the device (`WatchdogFedByAnother`).
@@ -86,34 +87,34 @@ const { delay, div, int, valueAt } = partialOps(file)
 
 /**
  * Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success.
- * (spec/cluster/watchdog.mu:25)
+ * (spec/cluster/watchdog.mu:26)
  */
 export type ArmWatchdog = Rec & { readonly kind: 'ArmWatchdog' }
 
-/** spec/cluster/watchdog.mu:26 */
+/** spec/cluster/watchdog.mu:27 */
 export type WatchdogArmed = Rec & { readonly kind: 'WatchdogArmed' }
 
-/** spec/cluster/watchdog.mu:27 */
+/** spec/cluster/watchdog.mu:28 */
 export type FeedWatchdog = Rec & { readonly kind: 'FeedWatchdog' }
 
-/** spec/cluster/watchdog.mu:28 */
+/** spec/cluster/watchdog.mu:29 */
 export type DisarmWatchdog = Rec & { readonly kind: 'DisarmWatchdog' }
 
 /**
  * This node has stopped feeding its watchdog: because it is to be `fenced`, or else because its lease has expired.
- * (spec/cluster/watchdog.mu:30)
+ * (spec/cluster/watchdog.mu:31)
  */
 export type WatchdogStarved = Rec & { readonly kind: 'WatchdogStarved'; readonly fenced: boolean }
 
 /**
  * The reason why a cluster does not use watchdogs. With `TwoNodes`, neither is a majority alone, so the loss of one would reset the
- * other. (spec/cluster/watchdog.mu:34)
+ * other. (spec/cluster/watchdog.mu:35)
  */
 export type Hindrance = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
 
 /**
  * The CIB's settings for watchdog fencing. `hosts` are its ring nodes. With a negative `timeout`, each node's own deadline is used.
- * (spec/cluster/watchdog.mu:36)
+ * (spec/cluster/watchdog.mu:37)
  */
 export type Terms = Rec & {
   readonly timeout: number
@@ -123,7 +124,7 @@ export type Terms = Rec & {
 
 /**
  * A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced.
- * (spec/cluster/watchdog.mu:186)
+ * (spec/cluster/watchdog.mu:187)
  */
 export type Deadline = Rec & { readonly seq: number; readonly after: number }
 
@@ -193,7 +194,7 @@ const SelfFencing$ = maker<SelfFencing>('kind', 'nodes')
 
 export const noTerms: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
 
-/** spec/cluster/watchdog.mu:39 */
+/** spec/cluster/watchdog.mu:40 */
 export function termsOf(cluster: Cluster): Terms {
   const given2 = merged(cluster.cib.settings, nobody)
   const timeout = time(given2, 'fencing-watchdog-timeout', time(given2, 'stonith-watchdog-timeout', 0))
@@ -207,24 +208,24 @@ export function termsOf(cluster: Cluster): Terms {
     : options.policy === 'Ignore'
         ? 'QuorumIgnored'
         : size(hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as Hindrance | null
-  return Terms$({ timeout: int(timeout * 1, '51:25'), hosts, hindrance })
+  return Terms$({ timeout: int(timeout * 1, '52:25'), hosts, hindrance })
 }
 
 /**
  * The longest time from the renewal of a lease to the reset. The device's timeout counts three times: the daemon may stall between its
  * decision and the write, Linux feeds the device once more when the daemon dies, and then the device runs out. A tenth is added for
- * drift. (spec/cluster/watchdog.mu:57)
+ * drift. (spec/cluster/watchdog.mu:58)
  */
 export function deadlineOf(lease: number, device: number): number {
-  return div(int(int(lease + int(device * 3, '57:71'), '57:63') * 11, '57:62'), 10, '57:62')
+  return div(int(int(lease + int(device * 3, '58:71'), '58:63') * 11, '58:62'), 10, '58:62')
 }
 
-/** Whether a node with this deadline can be fenced by its watchdog. (spec/cluster/watchdog.mu:60) */
+/** Whether a node with this deadline can be fenced by its watchdog. (spec/cluster/watchdog.mu:61) */
 export function fits(terms: Terms, deadline2: number): boolean {
   return terms.hindrance === null && (terms.timeout < 0 || deadline2 <= terms.timeout)
 }
 
-/** spec/cluster/watchdog.mu:62 */
+/** spec/cluster/watchdog.mu:63 */
 export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
   return 2 * size(intersect(some, terms.hosts)) > size(terms.hosts)
 }
@@ -312,7 +313,7 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
     .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
     .with('beat', () => x => onBeat(x))
     .with('held', () => x => onHeld(x))
-    .with('asked', () => ignoring('only its remaining time is of use'))
+    .with('asked', () => ignoring('only the timer\'s remaining time is used'))
     .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .with('WatchdogArmed', () => x => onWatchdogArmed(x))
     .with('Departing', () => (x, { body }) => onDeparting(x, body as Departing))
@@ -320,13 +321,13 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:102 */
+/** spec/cluster/watchdog.mu:103 */
 function onSynchronized(x: WatchdogWork, { cluster }: Synchronized): void {
   const { state } = x
   state.terms = x.wrote(6, termsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:103 */
+/** spec/cluster/watchdog.mu:104 */
 function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   const { state } = x
   if (!x.asked(7, !same(termsOf(cluster), state.terms))) return x.refuse(7) // it does not concern watchdogs
@@ -334,7 +335,7 @@ function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:108 */
+/** spec/cluster/watchdog.mu:109 */
 function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
   const { state } = x
   state.current = x.wrote(9, ring)
@@ -345,24 +346,24 @@ function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
 
 /**
  * This heartbeat precedes the controllers' reports, which invalidate the deadlines of earlier rings.
- * (spec/cluster/watchdog.mu:115)
+ * (spec/cluster/watchdog.mu:116)
  */
 function onSyncDone(x: WatchdogWork): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:116 */
+/** spec/cluster/watchdog.mu:117 */
 function onServing(x: WatchdogWork, { quorate }: Serving): void {
   const { state } = x
   state.serving = x.wrote(13, quorate)
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:131 */
+/** spec/cluster/watchdog.mu:132 */
 function onBeat(x: WatchdogWork): void {
   const { config, state } = x
   if (x.asked(14, state.phase === 'Armed')) {
-    if (x.asked(15, x.left('spec/cluster/watchdog.mu:133:10', held) > 0)) {
+    if (x.asked(15, x.left('spec/cluster/watchdog.mu:134:10', held) > 0)) {
       x.emit(FeedWatchdog$({ kind: 'FeedWatchdog' }))
     }
     x.arm(beat, config.period)
@@ -372,7 +373,7 @@ function onBeat(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:138 */
+/** spec/cluster/watchdog.mu:139 */
 function onHeld(x: WatchdogWork): void {
   const { state } = x
   if (x.asked(17, state.phase === 'Armed')) {
@@ -380,20 +381,20 @@ function onHeld(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:143 */
-function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
+/** spec/cluster/watchdog.mu:144 */
+function onAnnounced(x: WatchdogWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
-  // it is for another machine or node, or of an earlier ring
-  if (!x.asked(18, word.kind === 'HeartbeatAck')) return x.refuse(18)
-  if (word.kind === 'HeartbeatAck') {
-    const { ring, node } = word
-    // it is for another machine or node, or of an earlier ring
+  // the message is for another machine or node, or from an earlier ring
+  if (!x.asked(18, msg.kind === 'HeartbeatAck')) return x.refuse(18)
+  if (msg.kind === 'HeartbeatAck') {
+    const { ring, node } = msg
+    // the message is for another machine or node, or from an earlier ring
     if (!x.asked(19, same(ring, state.current) && node === self && has(keysOf(state.owed), from2))) return x.refuse(19)
-    state.owed = x.wrote(20, put(state.owed, from2, int(valueAt(state.owed, from2, '146:19') - 1, '146:19')))
+    state.owed = x.wrote(20, put(state.owed, from2, int(valueAt(state.owed, from2, '147:19') - 1, '147:19')))
     // no majority has answered the last heartbeat
     if (!x.asked(21, isMajority(answered(x), state.terms))) return x.refuse(21)
-    if (x.asked(22, x.left('spec/cluster/watchdog.mu:148:8', asked) > 0)) {
-      x.arm(held, delay(x.left('spec/cluster/watchdog.mu:148:40', asked), '148:27'))
+    if (x.asked(22, x.left('spec/cluster/watchdog.mu:149:8', asked) > 0)) {
+      x.arm(held, delay(x.left('spec/cluster/watchdog.mu:149:40', asked), '149:27'))
     }
     x.cancel(asked)
     // some member may still count on the deadline
@@ -407,10 +408,10 @@ function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
   } else {}
 }
 
-/** spec/cluster/watchdog.mu:155 */
+/** spec/cluster/watchdog.mu:156 */
 function onWatchdogArmed(x: WatchdogWork): void {
   const { state } = x
-  if (!x.asked(26, state.phase === 'Disarmed')) return x.refuse(26) // it was asked for twice
+  if (!x.asked(26, state.phase === 'Disarmed')) return x.refuse(26) // the device is already armed
   x.become(27, 'Armed')
   if (x.asked(28, useful(x))) {
     heartbeat(x)
@@ -421,7 +422,7 @@ function onWatchdogArmed(x: WatchdogWork): void {
 
 /**
  * A node that leaves resources running must retract its deadline before it disarms. Without quorum it cannot, and is reset.
- * (spec/cluster/watchdog.mu:167)
+ * (spec/cluster/watchdog.mu:168)
  */
 function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
   const { state } = x
@@ -434,11 +435,11 @@ function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
 
 /**
  * This node is asked to fence itself, and stops feeding the device. The others then lose it, and wait as for any lost node.
- * (spec/cluster/watchdog.mu:174)
+ * (spec/cluster/watchdog.mu:175)
  */
 function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   const { self, state } = x
-  if (!x.asked(31, node === self)) return x.refuse(31) // it is for the witness
+  if (!x.asked(31, node === self)) return x.refuse(31) // the target is another node
   if (x.asked(32, state.phase === 'Disarmed')) {
     x.emit(ResetOver$({ kind: 'ResetOver', node, done: false }))
   } else {
@@ -447,13 +448,13 @@ function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:121 */
+/** spec/cluster/watchdog.mu:122 */
 function heartbeat(x: WatchdogWork): void {
   const { config, state } = x
   if (!x.asked(0, state.phase !== 'Disarmed' || useful(x) && state.serving)) return // there is nothing to renew
   const offered = state.phase === 'Doomed' || state.phase === 'Armed' && useful(x)
   state.retracting = x.wrote(1, !offered && state.serving)
-  state.owed = x.wrote(2, mapValues(state.owed, count => int(count + 1, '125:18')))
+  state.owed = x.wrote(2, mapValues(state.owed, count => int(count + 1, '126:18')))
   x.arm(asked, config.lease)
   if (x.asked(3, !has(state.armed, beat))) {
     x.arm(beat, config.period)
@@ -464,26 +465,26 @@ function heartbeat(x: WatchdogWork): void {
   }))
 }
 
-/** spec/cluster/watchdog.mu:160 */
+/** spec/cluster/watchdog.mu:161 */
 function disarm(x: WatchdogWork): void {
   const { state } = x
-  if (!x.asked(4, state.phase === 'Armed')) return // it is off, or has to reset this node
+  if (!x.asked(4, state.phase === 'Armed')) return // the device is disarmed, or must reset this node
   x.become(5, 'Disarmed')
   x.emit(DisarmWatchdog$({ kind: 'DisarmWatchdog' }))
 }
 
-/** spec/cluster/watchdog.mu:96 */
+/** spec/cluster/watchdog.mu:97 */
 function deadline({ config }: WatchdogGiven): number {
   return deadlineOf(config.lease, config.device)
 }
 
-/** Whether this node should have its watchdog armed. (spec/cluster/watchdog.mu:98) */
+/** Whether this node should have its watchdog armed. (spec/cluster/watchdog.mu:99) */
 function useful(x: WatchdogReading): boolean {
   const { self, state } = x
   return fits(state.terms, deadline(x)) && has(state.terms.hosts, self) && !state.leaving
 }
 
-/** The members that have acknowledged every heartbeat. (spec/cluster/watchdog.mu:100) */
+/** The members that have acknowledged every heartbeat. (spec/cluster/watchdog.mu:101) */
 function answered({ state }: WatchdogReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.owed).filter(([n, count]) => count === 0).map(([n, count]) => n))
 }
@@ -502,40 +503,40 @@ const settingsOfWatchdog: Settings<WatchdogConfig> = {
 }
 
 const sitesOfWatchdog: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 122, column: 10, text: 'phase != Disarmed or useful() and serving', reason: 'there is nothing to renew' },
-  /* 1 */ { kind: 'assign', file, line: 124, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
-  /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
-  /* 3 */ { kind: 'if', file, line: 127, column: 8, text: 'not armed(beat)' },
-  /* 4 */ { kind: 'when', file, line: 161, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
-  /* 5 */ { kind: 'assign', file, line: 162, column: 5, text: 'become Disarmed', field: 'phase' },
-  /* 6 */ { kind: 'assign', file, line: 102, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
-  /* 7 */ { kind: 'when', file, line: 104, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
-  /* 8 */ { kind: 'assign', file, line: 105, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
-  /* 9 */ { kind: 'assign', file, line: 109, column: 5, text: 'current := ring', field: 'current' },
-  /* 10 */ { kind: 'assign', file, line: 110, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
-  /* 11 */ { kind: 'assign', file, line: 111, column: 5, text: 'serving := false', field: 'serving' },
-  /* 12 */ { kind: 'assign', file, line: 112, column: 5, text: 'retracting := false', field: 'retracting' },
-  /* 13 */ { kind: 'assign', file, line: 117, column: 5, text: 'serving := quorate', field: 'serving' },
-  /* 14 */ { kind: 'if', file, line: 132, column: 8, text: 'phase == Armed' },
-  /* 15 */ { kind: 'if', file, line: 133, column: 10, text: 'left(held) > 0s' },
-  /* 16 */ { kind: 'if', file, line: 136, column: 8, text: 'isMajority(answered(), terms)' },
-  /* 17 */ { kind: 'if', file, line: 139, column: 8, text: 'phase == Armed' },
-  /* 18 */ { kind: 'when', file, line: 144, column: 10, text: 'word is HeartbeatAck(ring, node) and ring == current and node == self and from in keys(owed)', reason: 'it is for another machine or node, or of an earlier ring' },
-  /* 19 */ { kind: 'when', file, line: 144, column: 47, text: 'ring == current and node == self and from in keys(owed)', reason: 'it is for another machine or node, or of an earlier ring' },
-  /* 20 */ { kind: 'assign', file, line: 146, column: 5, text: 'owed[from] := owed[from] - 1', field: 'owed' },
-  /* 21 */ { kind: 'when', file, line: 147, column: 10, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
-  /* 22 */ { kind: 'if', file, line: 148, column: 8, text: 'left(asked) > 0s' },
-  /* 23 */ { kind: 'when', file, line: 150, column: 10, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
-  /* 24 */ { kind: 'if', file, line: 151, column: 8, text: 'phase == Disarmed and useful() and serving' },
-  /* 25 */ { kind: 'if', file, line: 152, column: 8, text: 'retracting and not useful()' },
-  /* 26 */ { kind: 'when', file, line: 156, column: 10, text: 'phase == Disarmed', reason: 'it was asked for twice' },
-  /* 27 */ { kind: 'assign', file, line: 157, column: 5, text: 'become Armed', field: 'phase' },
-  /* 28 */ { kind: 'if', file, line: 158, column: 8, text: 'useful()' },
-  /* 29 */ { kind: 'assign', file, line: 168, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 30 */ { kind: 'if', file, line: 170, column: 8, text: 'vacant' },
-  /* 31 */ { kind: 'when', file, line: 175, column: 10, text: 'node == self', reason: 'it is for the witness' },
-  /* 32 */ { kind: 'if', file, line: 176, column: 8, text: 'phase == Disarmed' },
-  /* 33 */ { kind: 'assign', file, line: 179, column: 7, text: 'become Doomed', field: 'phase' },
+  /* 0 */ { kind: 'when', file, line: 123, column: 10, text: 'phase != Disarmed or useful() and serving', reason: 'there is nothing to renew' },
+  /* 1 */ { kind: 'assign', file, line: 125, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
+  /* 2 */ { kind: 'assign', file, line: 126, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
+  /* 3 */ { kind: 'if', file, line: 128, column: 8, text: 'not armed(beat)' },
+  /* 4 */ { kind: 'when', file, line: 162, column: 10, text: 'phase == Armed', reason: 'the device is disarmed, or must reset this node' },
+  /* 5 */ { kind: 'assign', file, line: 163, column: 5, text: 'become Disarmed', field: 'phase' },
+  /* 6 */ { kind: 'assign', file, line: 103, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 7 */ { kind: 'when', file, line: 105, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
+  /* 8 */ { kind: 'assign', file, line: 106, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 9 */ { kind: 'assign', file, line: 110, column: 5, text: 'current := ring', field: 'current' },
+  /* 10 */ { kind: 'assign', file, line: 111, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
+  /* 11 */ { kind: 'assign', file, line: 112, column: 5, text: 'serving := false', field: 'serving' },
+  /* 12 */ { kind: 'assign', file, line: 113, column: 5, text: 'retracting := false', field: 'retracting' },
+  /* 13 */ { kind: 'assign', file, line: 118, column: 5, text: 'serving := quorate', field: 'serving' },
+  /* 14 */ { kind: 'if', file, line: 133, column: 8, text: 'phase == Armed' },
+  /* 15 */ { kind: 'if', file, line: 134, column: 10, text: 'left(held) > 0s' },
+  /* 16 */ { kind: 'if', file, line: 137, column: 8, text: 'isMajority(answered(), terms)' },
+  /* 17 */ { kind: 'if', file, line: 140, column: 8, text: 'phase == Armed' },
+  /* 18 */ { kind: 'when', file, line: 145, column: 10, text: 'msg is HeartbeatAck(ring, node) and ring == current and node == self and from in keys(owed)', reason: 'the message is for another machine or node, or from an earlier ring' },
+  /* 19 */ { kind: 'when', file, line: 145, column: 46, text: 'ring == current and node == self and from in keys(owed)', reason: 'the message is for another machine or node, or from an earlier ring' },
+  /* 20 */ { kind: 'assign', file, line: 147, column: 5, text: 'owed[from] := owed[from] - 1', field: 'owed' },
+  /* 21 */ { kind: 'when', file, line: 148, column: 10, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
+  /* 22 */ { kind: 'if', file, line: 149, column: 8, text: 'left(asked) > 0s' },
+  /* 23 */ { kind: 'when', file, line: 151, column: 10, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
+  /* 24 */ { kind: 'if', file, line: 152, column: 8, text: 'phase == Disarmed and useful() and serving' },
+  /* 25 */ { kind: 'if', file, line: 153, column: 8, text: 'retracting and not useful()' },
+  /* 26 */ { kind: 'when', file, line: 157, column: 10, text: 'phase == Disarmed', reason: 'the device is already armed' },
+  /* 27 */ { kind: 'assign', file, line: 158, column: 5, text: 'become Armed', field: 'phase' },
+  /* 28 */ { kind: 'if', file, line: 159, column: 8, text: 'useful()' },
+  /* 29 */ { kind: 'assign', file, line: 169, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 30 */ { kind: 'if', file, line: 171, column: 8, text: 'vacant' },
+  /* 31 */ { kind: 'when', file, line: 176, column: 10, text: 'node == self', reason: 'the target is another node' },
+  /* 32 */ { kind: 'if', file, line: 177, column: 8, text: 'phase == Disarmed' },
+  /* 33 */ { kind: 'assign', file, line: 180, column: 7, text: 'become Doomed', field: 'phase' },
 ]
 
 const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
@@ -552,7 +553,7 @@ const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
   draft: (before, write) => produce<WatchdogState, Open<WatchdogState>>(before, write),
 }
 
-/** Renews this node's lease and feeds its device. (spec/cluster/watchdog.mu:65) */
+/** Renews this node's lease and feeds its device. (spec/cluster/watchdog.mu:66) */
 export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   hears: Synchronized
     | Reconfigured
@@ -569,7 +570,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: '3be6bf4d6fd7455d272038421d93194c7f0b3845293f1016a6b59f24b87f446c',
+  hash: '7e933b271a372b9d4b9ba28b4465172171128ec2cbf64d8cad0b463d3a588ebc',
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -620,7 +621,7 @@ export interface WatchdogWitnessState {
   readonly decisive: boolean
   /** The valid deadline of each node that has announced one. */
   readonly deadlines: SortedMap<NodeId, Deadline>
-  /** For each node that this node is fencing, the members whose `Waited` is outstanding. */
+  /** For each node that this node is fencing, the members whose `ResetWaitDone` is outstanding. */
   readonly waiting: SortedMap<NodeId, SortedSet<NodeId>>
   /** The nodes in the last `SelfFencing`. */
   readonly covered: SortedSet<NodeId>
@@ -676,20 +677,20 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:208 */
+/** spec/cluster/watchdog.mu:209 */
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
   state.rules = x.wrote(2, termsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:209 */
+/** spec/cluster/watchdog.mu:210 */
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.rules = x.wrote(3, termsOf(cluster))
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:213 */
+/** spec/cluster/watchdog.mu:214 */
 function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: Regular): void {
   const { state } = x
   for (const node of state.rules.hosts.items) {
@@ -702,7 +703,7 @@ function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: R
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:221 */
+/** spec/cluster/watchdog.mu:222 */
 function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
   const { state } = x
   state.decisive = x.wrote(8, quorate)
@@ -713,10 +714,10 @@ function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:238 */
+/** spec/cluster/watchdog.mu:239 */
 function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
   const { self, state } = x
-  if (!x.asked(10, node !== self)) return x.refuse(10) // it is for the watchdog
+  if (!x.asked(10, node !== self)) return x.refuse(10) // the target is this node
   state.waiting = x.wrote(11, put(state.waiting, node, state.witnesses))
   x.emit(Announce$({
     kind: 'Announce',
@@ -724,23 +725,23 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
       kind: 'AwaitsReset',
       ring: state.installed,
       node,
-      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '241:91').after),
+      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '242:90').after),
     }),
   }))
 }
 
-/** spec/cluster/watchdog.mu:243 */
+/** spec/cluster/watchdog.mu:244 */
 function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
-/** spec/cluster/watchdog.mu:245 */
-function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from2 }: Announced): void {
+/** spec/cluster/watchdog.mu:246 */
+function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
-    if (word.kind === 'Heartbeat') {
-      const { ring, deadline: deadline2 } = word
+    if (msg.kind === 'Heartbeat') {
+      const { ring, deadline: deadline2 } = msg
       if (x.asked(12, same(ring, state.installed))) {
         if (deadline2 !== null) {
           state.deadlines = x.wrote(13, put(state.deadlines, from2, Deadline$({ seq: ring.seq, after: deadline2 })))
@@ -751,34 +752,34 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
         break matched
       }
     }
-    if (word.kind === 'Brings') {
-      const { report } = word
+    if (msg.kind === 'Brings') {
+      const { report } = msg
       state.deadlines = x.wrote(15, keepPairs(state.deadlines, (n, d) => d.seq >= (get(report.seen, n) ?? 0)))
       break matched
     }
-    if (word.kind === 'Fenced') {
-      const { node, done: done2 } = word
+    if (msg.kind === 'Fenced') {
+      const { node, done: done2 } = msg
       if (x.asked(16, done2)) {
         state.deadlines = x.wrote(17, dropKeys(state.deadlines, setOf<NodeId>([node])))
         break matched
       }
     }
-    if (word.kind === 'AwaitsReset') {
-      const { ring: ring2, node: node2, time } = word
+    if (msg.kind === 'AwaitsReset') {
+      const { ring: ring2, node: node2, time } = msg
       if (x.asked(18, same(ring2, state.installed))) {
-        x.arm(wait(node2), delay(time, '257:64'))
+        x.arm(wait(node2), delay(time, '258:64'))
         break matched
       }
     }
-    if (word.kind === 'Waited') {
-      const { ring: ring3, node: node3 } = word
+    if (msg.kind === 'Waited') {
+      const { ring: ring3, node: node3 } = msg
       if (x.asked(19, same(ring3, state.installed) && has(keysOf(state.waiting), node3))) {
         state.waiting = x.wrote(
           20,
-          put(state.waiting, node3, without(valueAt(state.waiting, node3, '259:26'), setOf<NodeId>([from2]))),
+          put(state.waiting, node3, without(valueAt(state.waiting, node3, '260:26'), setOf<NodeId>([from2]))),
         )
         // another member may have left this ring, and renewed the lease
-        if (!x.asked(21, size(valueAt(state.waiting, node3, '260:14')) === 0)) return x.refuse(21)
+        if (!x.asked(21, size(valueAt(state.waiting, node3, '261:14')) === 0)) return x.refuse(21)
         state.waiting = x.wrote(22, dropKeys(state.waiting, setOf<NodeId>([node3])))
         x.emit(ResetOver$({ kind: 'ResetOver', node: node3, done: true }))
         break matched
@@ -795,7 +796,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
 /**
  * Determines the nodes that this node can fence by watchdog: itself, and absent nodes if the ring is a quorate majority. Another
  * member keeps renewing its lease, so it can only reset itself, when its own turn to fence comes.
- * (spec/cluster/watchdog.mu:230)
+ * (spec/cluster/watchdog.mu:231)
  */
 function recount(x: WatchdogWitnessWork): void {
   const { self, state } = x
@@ -805,7 +806,7 @@ function recount(x: WatchdogWitnessWork): void {
       ([n, d]) => fits(state.rules, d.after) && (n === self || able && !has(state.witnesses, n))
     ).map(([n, d]) => n),
   )
-  if (!x.asked(0, !same(now, state.covered))) return // it is as it was
+  if (!x.asked(0, !same(now, state.covered))) return // the value is unchanged
   state.covered = x.wrote(1, now)
   x.emit(SelfFencing$({ kind: 'SelfFencing', nodes: now }))
 }
@@ -817,29 +818,29 @@ const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
 }
 
 const sitesOfWatchdogWitness: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 233, column: 10, text: 'now != covered', reason: 'it is as it was' },
-  /* 1 */ { kind: 'assign', file, line: 234, column: 5, text: 'covered := now', field: 'covered' },
-  /* 2 */ { kind: 'assign', file, line: 208, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 3 */ { kind: 'assign', file, line: 210, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 4 */ { kind: 'assign', file, line: 215, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 5 */ { kind: 'assign', file, line: 216, column: 5, text: 'witnesses := members', field: 'witnesses' },
-  /* 6 */ { kind: 'assign', file, line: 217, column: 5, text: 'decisive := false', field: 'decisive' },
-  /* 7 */ { kind: 'assign', file, line: 218, column: 5, text: 'waiting := {}', field: 'waiting' },
-  /* 8 */ { kind: 'assign', file, line: 222, column: 5, text: 'decisive := quorate', field: 'decisive' },
-  /* 9 */ { kind: 'assign', file, line: 224, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
-  /* 10 */ { kind: 'when', file, line: 239, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
-  /* 11 */ { kind: 'assign', file, line: 240, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
-  /* 12 */ { kind: 'where', file, line: 247, column: 39, text: 'ring == installed' },
-  /* 13 */ { kind: 'assign', file, line: 249, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
-  /* 14 */ { kind: 'assign', file, line: 250, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
-  /* 15 */ { kind: 'assign', file, line: 255, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
-  /* 16 */ { kind: 'where', file, line: 256, column: 35, text: 'done' },
-  /* 17 */ { kind: 'assign', file, line: 256, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
-  /* 18 */ { kind: 'where', file, line: 257, column: 43, text: 'ring == installed' },
-  /* 19 */ { kind: 'where', file, line: 258, column: 32, text: 'ring == installed and node in keys(waiting)' },
-  /* 20 */ { kind: 'assign', file, line: 259, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
-  /* 21 */ { kind: 'when', file, line: 260, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
-  /* 22 */ { kind: 'assign', file, line: 261, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
+  /* 0 */ { kind: 'when', file, line: 234, column: 10, text: 'now != covered', reason: 'the value is unchanged' },
+  /* 1 */ { kind: 'assign', file, line: 235, column: 5, text: 'covered := now', field: 'covered' },
+  /* 2 */ { kind: 'assign', file, line: 209, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 3 */ { kind: 'assign', file, line: 211, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 4 */ { kind: 'assign', file, line: 216, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 5 */ { kind: 'assign', file, line: 217, column: 5, text: 'witnesses := members', field: 'witnesses' },
+  /* 6 */ { kind: 'assign', file, line: 218, column: 5, text: 'decisive := false', field: 'decisive' },
+  /* 7 */ { kind: 'assign', file, line: 219, column: 5, text: 'waiting := {}', field: 'waiting' },
+  /* 8 */ { kind: 'assign', file, line: 223, column: 5, text: 'decisive := quorate', field: 'decisive' },
+  /* 9 */ { kind: 'assign', file, line: 225, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
+  /* 10 */ { kind: 'when', file, line: 240, column: 10, text: 'node != self', reason: 'the target is this node' },
+  /* 11 */ { kind: 'assign', file, line: 241, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
+  /* 12 */ { kind: 'where', file, line: 248, column: 39, text: 'ring == installed' },
+  /* 13 */ { kind: 'assign', file, line: 250, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
+  /* 14 */ { kind: 'assign', file, line: 251, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 256, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
+  /* 16 */ { kind: 'where', file, line: 257, column: 35, text: 'done' },
+  /* 17 */ { kind: 'assign', file, line: 257, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
+  /* 18 */ { kind: 'where', file, line: 258, column: 43, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 259, column: 32, text: 'ring == installed and node in keys(waiting)' },
+  /* 20 */ { kind: 'assign', file, line: 260, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
+  /* 21 */ { kind: 'when', file, line: 261, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
+  /* 22 */ { kind: 'assign', file, line: 262, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
 ]
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {
@@ -863,7 +864,7 @@ const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState>
 
 /**
  * Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device.
- * (spec/cluster/watchdog.mu:189)
+ * (spec/cluster/watchdog.mu:190)
  */
 export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessState, {
   hears: Synchronized | Reconfigured | Regular | Serving | AwaitReset | Announced,
@@ -873,7 +874,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: 'd41bab459b76028fd1acf1fb4e5c2bbcf0e1f097de07138d5e34f5f7b15c2324',
+  hash: 'b8c3cecd8ee17db9aa4754c26dacaae2708b671ee92b6bd75327226661c4ff25',
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

@@ -30,24 +30,32 @@ import {
 } from '../totem/types.ts'
 
 /**
- * corosync's cfg service: an operator reloads all members, kills one, or shuts this one down if its clients agree.
+ * corosync's cfg service. An operator reloads the configuration on all members, kills a member, or shuts this node down if its clients
+ * agree. The host gives each client a unique number, and handles files, keys and the process itself.
  *
- * Clients have numbers that the host never uses twice. Files, keys and the process are the host's.
+ * Messages. Members multicast `ReloadConfig`, `KillNode` and `ShutdownNode`, and accept `ActivateCrypto`. Their delivery produces the
+ * `…Ordered` signals for the host.
+ *
+ * In a normal shutdown, a client sends `AskShutdown`, and each tracker (a client that asked to be consulted) receives
+ * `ShutdownProposed`. When all have agreed, the node multicasts `ShutdownNode`, and emits `ShutdownOrdered` on its delivery.
+ *
+ * Invariants (corosync/models/cfg): a vetoable shutdown needs the consent of every other tracker (`vetoHolds`, in `CfgShutdown`), a
+ * kill hits only its target (`onlyTheTarget`, in `CfgRing`), and answers reach the client that asked (`rightAnswer`, in both).
  */
 
 const file = 'spec/corosync/cfg.mu'
 const { delay } = partialOps(file)
 
 /**
- * corosync_cfg_try_shutdown(3): trackers can veto; they are asked and cannot; they are not asked.
- * (spec/corosync/cfg.mu:8)
+ * The modes of corosync_cfg_try_shutdown(3). Trackers can veto a `Vetoable` shutdown, are asked but cannot veto with `Regardless`, and
+ * are not asked with `Immediate`. (spec/corosync/cfg.mu:17)
  */
 export type ShutdownMode = 'Vetoable' | 'Regardless' | 'Immediate'
 
-/** spec/corosync/cfg.mu:10 */
+/** spec/corosync/cfg.mu:19 */
 export type CfgCall = 'KillCall' | 'ReloadCall' | 'ShutdownCall' | 'ReplyCall'
 
-/** spec/corosync/cfg.mu:11 */
+/** spec/corosync/cfg.mu:20 */
 export type CfgResult =
   | 'CfgOk'
   | 'NoSuchMember'
@@ -57,7 +65,7 @@ export type CfgResult =
   | 'AlreadyProposed'
   | 'NothingProposed'
 
-/** From a client. Each is answered once, unless the client disconnects first. (spec/corosync/cfg.mu:14) */
+/** From a client. Each is answered once, unless the client disconnects first. (spec/corosync/cfg.mu:23) */
 export type AskKill = Rec & {
   readonly kind: 'AskKill'
   readonly client: number
@@ -65,10 +73,10 @@ export type AskKill = Rec & {
   readonly reason: string
 }
 
-/** spec/corosync/cfg.mu:15 */
+/** spec/corosync/cfg.mu:24 */
 export type AskReload = Rec & { readonly kind: 'AskReload'; readonly client: number }
 
-/** spec/corosync/cfg.mu:16 */
+/** spec/corosync/cfg.mu:25 */
 export type AskShutdown = Rec & {
   readonly kind: 'AskShutdown'
   readonly client: number
@@ -76,14 +84,14 @@ export type AskShutdown = Rec & {
   readonly timeout: number
 }
 
-/** spec/corosync/cfg.mu:17 */
+/** spec/corosync/cfg.mu:26 */
 export type ReplyToShutdown = Rec & {
   readonly kind: 'ReplyToShutdown'
   readonly client: number
   readonly agrees: boolean
 }
 
-/** spec/corosync/cfg.mu:18 */
+/** spec/corosync/cfg.mu:27 */
 export type CfgAnswered = Rec & {
   readonly kind: 'CfgAnswered'
   readonly client: number
@@ -92,18 +100,18 @@ export type CfgAnswered = Rec & {
 }
 
 /**
- * From a client: it is to be asked before a shutdown, or no longer; it has disconnected.
- * (spec/corosync/cfg.mu:21)
+ * From a client: start or stop consulting it before a shutdown. `CfgClientGone` reports that it has disconnected.
+ * (spec/corosync/cfg.mu:30)
  */
 export type TrackShutdowns = Rec & { readonly kind: 'TrackShutdowns'; readonly client: number }
 
-/** spec/corosync/cfg.mu:22 */
+/** spec/corosync/cfg.mu:31 */
 export type UntrackShutdowns = Rec & { readonly kind: 'UntrackShutdowns'; readonly client: number }
 
-/** spec/corosync/cfg.mu:23 */
+/** spec/corosync/cfg.mu:32 */
 export type CfgClientGone = Rec & { readonly kind: 'CfgClientGone'; readonly client: number }
 
-/** To a tracker. (spec/corosync/cfg.mu:25) */
+/** To a tracker. (spec/corosync/cfg.mu:34) */
 export type ShutdownProposed = Rec & {
   readonly kind: 'ShutdownProposed'
   readonly client: number
@@ -111,8 +119,8 @@ export type ShutdownProposed = Rec & {
 }
 
 /**
- * To the host: read the configuration again. And back, if a client of this node waits for it.
- * (spec/corosync/cfg.mu:28)
+ * To the host: reload the configuration. The host answers with `ReloadEnded` if a local client waits for the result.
+ * (spec/corosync/cfg.mu:37)
  */
 export type ReloadOrdered = Rec & {
   readonly kind: 'ReloadOrdered'
@@ -120,32 +128,32 @@ export type ReloadOrdered = Rec & {
   readonly client: number | null
 }
 
-/** spec/corosync/cfg.mu:29 */
+/** spec/corosync/cfg.mu:38 */
 export type ReloadEnded = Rec & { readonly kind: 'ReloadEnded'; readonly client: number; readonly succeeded: boolean }
 
-/** To the host: encrypt with the key that was read. (spec/corosync/cfg.mu:31) */
+/** To the host: encrypt with the key that was read. (spec/corosync/cfg.mu:40) */
 export type KeyChangeOrdered = Rec & { readonly kind: 'KeyChangeOrdered' }
 
 /**
  * To the host: exit at once, without leaving the ring, so that the others treat this node as lost.
- * (spec/corosync/cfg.mu:33)
+ * (spec/corosync/cfg.mu:42)
  */
 export type KillOrdered = Rec & { readonly kind: 'KillOrdered'; readonly from: NodeId; readonly reason: string }
 
-/** To the host: stop as on SIGTERM. (spec/corosync/cfg.mu:35) */
+/** To the host: stop as on SIGTERM. (spec/corosync/cfg.mu:44) */
 export type ShutdownOrdered = Rec & { readonly kind: 'ShutdownOrdered' }
 
-/** To the operator. (spec/corosync/cfg.mu:37) */
+/** To the operator. (spec/corosync/cfg.mu:46) */
 export type ShutdownAnnounced = Rec & { readonly kind: 'ShutdownAnnounced'; readonly node: NodeId }
 
-/** spec/corosync/cfg.mu:38 */
+/** spec/corosync/cfg.mu:47 */
 export type ShutdownVetoed = Rec & {
   readonly kind: 'ShutdownVetoed'
   readonly refused: number
   readonly silent: number
 }
 
-/** A shutdown that waits for the replies of the `silent` trackers. (spec/corosync/cfg.mu:41) */
+/** A shutdown that waits for the replies of the `silent` trackers. (spec/corosync/cfg.mu:50) */
 export type ShutdownProposal = Rec & {
   readonly client: number
   readonly mode: ShutdownMode
@@ -338,7 +346,8 @@ export interface CfgState {
   readonly trackers: SortedSet<number>
   readonly proposal: ShutdownProposal | null
   /**
-   * What this node has multicast and not yet delivered: a shutdown, kills of these nodes, reloads for these clients.
+   * The requests that this node has multicast and not yet delivered: a shutdown, kills of these nodes, and reloads for these
+   * clients.
    */
   readonly departing: boolean
   readonly killing: SortedSet<NodeId>
@@ -401,13 +410,13 @@ function react(name: string): Reaction<CfgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/cfg.mu:58 */
+/** spec/corosync/cfg.mu:68 */
 function onRegular(x: CfgWork, { members }: Regular): void {
   const { state } = x
   state.joined = x.wrote(8, members)
 }
 
-/** spec/corosync/cfg.mu:60 */
+/** spec/corosync/cfg.mu:70 */
 function onDeliver(x: CfgWork, { payload, from: peer }: Deliver): void {
   const { self, state } = x
   if (payload.kind === 'KillNode') {
@@ -435,7 +444,7 @@ function onDeliver(x: CfgWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/corosync/cfg.mu:80 */
+/** spec/corosync/cfg.mu:90 */
 function onAskKill(x: CfgWork, { client, node, reason }: AskKill): void {
   const { state } = x
   x.emit(CfgAnswered$({
@@ -444,13 +453,14 @@ function onAskKill(x: CfgWork, { client, node, reason }: AskKill): void {
     call: 'KillCall',
     result: has(state.joined, node) ? 'CfgOk' : 'NoSuchMember',
   }))
-  if (!x.asked(15, has(state.joined, node))) return x.refuse(15) // it would hit the node when it joins
+  // the node is not a member, and the kill would hit it when it joins
+  if (!x.asked(15, has(state.joined, node))) return x.refuse(15)
   if (!x.asked(16, !has(state.killing, node))) return x.refuse(16) // its kill is under way
   state.killing = x.wrote(17, union(state.killing, setOf<NodeId>([node])))
   x.emit(Multicast$({ kind: 'Multicast', payload: KillNode$({ kind: 'KillNode', node, reason }) }))
 }
 
-/** spec/corosync/cfg.mu:88 */
+/** spec/corosync/cfg.mu:98 */
 function onAskReload(x: CfgWork, { client }: AskReload): void {
   const { state } = x
   if (x.asked(18, size(state.reloaders) < mostReloads)) {
@@ -461,7 +471,7 @@ function onAskReload(x: CfgWork, { client }: AskReload): void {
   }
 }
 
-/** spec/corosync/cfg.mu:96 */
+/** spec/corosync/cfg.mu:106 */
 function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
   x.emit(CfgAnswered$({
     kind: 'CfgAnswered',
@@ -471,7 +481,7 @@ function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
   }))
 }
 
-/** spec/corosync/cfg.mu:102 */
+/** spec/corosync/cfg.mu:112 */
 function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void {
   const { state } = x
   if (x.asked(20, mode === 'Immediate')) {
@@ -483,20 +493,20 @@ function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void
     for (const tracker of asked.items) {
       x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client: tracker, mode }))
     }
-    x.arm(replies, delay(timeout, '110:7'))
+    x.arm(replies, delay(timeout, '120:7'))
     review(x, ShutdownProposal$({ client, mode, silent: asked, refused: emptySet<number>() }))
   }
 }
 
-/** spec/corosync/cfg.mu:115 */
+/** spec/corosync/cfg.mu:125 */
 function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
   const { state } = x
   if (!x.asked(22, !has(state.trackers, client))) return x.refuse(22) // it tracks already
   state.trackers = x.wrote(23, union(state.trackers, setOf<number>([client])))
-  if (!x.asked(24, state.proposal !== null)) return x.refuse(24) // there is nothing to ask it
+  if (!x.asked(24, state.proposal !== null)) return x.refuse(24) // no other client has proposed a shutdown
   const open = state.proposal
   if (open !== null) {
-    if (!x.asked(25, open.client !== client)) return x.refuse(25) // there is nothing to ask it
+    if (!x.asked(25, open.client !== client)) return x.refuse(25) // no other client has proposed a shutdown
     state.proposal = x.wrote(26, alter(open, { silent: union(open.silent, setOf<number>([client])) }))
     x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client, mode: open.mode }))
   } else {}
@@ -504,7 +514,7 @@ function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
 
 /**
  * Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's.
- * (spec/corosync/cfg.mu:124)
+ * (spec/corosync/cfg.mu:134)
  */
 function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): void {
   const { state } = x
@@ -523,12 +533,12 @@ function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): voi
   } else {}
 }
 
-/** spec/corosync/cfg.mu:131 */
+/** spec/corosync/cfg.mu:141 */
 function onUntrackShutdowns(x: CfgWork, { client }: UntrackShutdowns): void {
   untrack(x, client)
 }
 
-/** spec/corosync/cfg.mu:132 */
+/** spec/corosync/cfg.mu:142 */
 function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   const { state } = x
   const open = state.proposal
@@ -547,7 +557,7 @@ function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   untrack(x, client)
 }
 
-/** Silence is a veto. (spec/corosync/cfg.mu:148) */
+/** A tracker that does not reply in time counts as a veto. (spec/corosync/cfg.mu:158) */
 function onReplies(x: CfgWork): void {
   const { state } = x
   if (!x.asked(30, state.proposal !== null)) return x.refuse(30) // it is cancelled with the proposal
@@ -557,11 +567,11 @@ function onReplies(x: CfgWork): void {
   } else {}
 }
 
-/** Who no longer tracks has no objection, whatever it replied. (spec/corosync/cfg.mu:141) */
+/** A client that stops tracking has no objection, even if it had refused. (spec/corosync/cfg.mu:151) */
 function untrack(x: CfgWork, client: number): void {
   const { state } = x
   state.trackers = x.wrote(0, without(state.trackers, setOf<number>([client])))
-  if (!x.asked(1, state.proposal !== null)) return // nothing waits for it
+  if (!x.asked(1, state.proposal !== null)) return // no decision is pending
   const open = state.proposal
   if (open !== null) {
     review(
@@ -574,7 +584,7 @@ function untrack(x: CfgWork, client: number): void {
   } else {}
 }
 
-/** spec/corosync/cfg.mu:153 */
+/** spec/corosync/cfg.mu:163 */
 function review(x: CfgWork, open: ShutdownProposal): void {
   const { state } = x
   state.proposal = x.wrote(2, open)
@@ -583,7 +593,7 @@ function review(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/corosync/cfg.mu:158 */
+/** spec/corosync/cfg.mu:168 */
 function decide(x: CfgWork, open: ShutdownProposal): void {
   withdraw(x)
   if (x.asked(4, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
@@ -594,7 +604,7 @@ function decide(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/corosync/cfg.mu:168 */
+/** spec/corosync/cfg.mu:178 */
 function withdraw(x: CfgWork): void {
   const { state } = x
   state.proposal = x.wrote(5, null)
@@ -603,7 +613,7 @@ function withdraw(x: CfgWork): void {
 
 /**
  * The node stops when the ring has delivered this, so the others log why it leaves.
- * (spec/corosync/cfg.mu:174)
+ * (spec/corosync/cfg.mu:184)
  */
 function depart(x: CfgWork, client: number): void {
   const { state } = x
@@ -620,37 +630,37 @@ const settings: Settings<CfgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 142, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
-  /* 1 */ { kind: 'when', file, line: 143, column: 10, text: 'proposal is Some(open)', reason: 'nothing waits for it' },
-  /* 2 */ { kind: 'assign', file, line: 154, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
-  /* 3 */ { kind: 'if', file, line: 155, column: 8, text: 'open.silent == {}' },
-  /* 4 */ { kind: 'if', file, line: 160, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
-  /* 5 */ { kind: 'assign', file, line: 169, column: 5, text: 'proposal := None', field: 'proposal' },
-  /* 6 */ { kind: 'when', file, line: 176, column: 10, text: 'not departing', reason: 'it is announced already' },
-  /* 7 */ { kind: 'assign', file, line: 177, column: 5, text: 'departing := true', field: 'departing' },
-  /* 8 */ { kind: 'assign', file, line: 58, column: 25, text: 'joined := members', field: 'joined' },
-  /* 9 */ { kind: 'if', file, line: 63, column: 12, text: 'peer == self' },
-  /* 10 */ { kind: 'assign', file, line: 63, column: 27, text: 'killing := killing - { node }', field: 'killing' },
-  /* 11 */ { kind: 'if', file, line: 64, column: 12, text: 'node == self' },
-  /* 12 */ { kind: 'if', file, line: 68, column: 12, text: 'peer == self' },
-  /* 13 */ { kind: 'if', file, line: 73, column: 12, text: 'peer == self' },
-  /* 14 */ { kind: 'assign', file, line: 73, column: 27, text: 'reloaders := drop(reloaders, 1)', field: 'reloaders' },
-  /* 15 */ { kind: 'when', file, line: 82, column: 10, text: 'node in joined', reason: 'it would hit the node when it joins' },
-  /* 16 */ { kind: 'when', file, line: 83, column: 10, text: 'node not in killing', reason: 'its kill is under way' },
-  /* 17 */ { kind: 'assign', file, line: 84, column: 5, text: 'killing := killing + { node }', field: 'killing' },
-  /* 18 */ { kind: 'if', file, line: 89, column: 8, text: 'size(reloaders) < mostReloads' },
-  /* 19 */ { kind: 'assign', file, line: 90, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
-  /* 20 */ { kind: 'if', file, line: 103, column: 8, text: 'mode == Immediate' },
-  /* 21 */ { kind: 'if', file, line: 105, column: 15, text: 'proposal != None' },
-  /* 22 */ { kind: 'when', file, line: 116, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
-  /* 23 */ { kind: 'assign', file, line: 117, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
-  /* 24 */ { kind: 'when', file, line: 118, column: 10, text: 'proposal is Some(open) and open.client != client', reason: 'there is nothing to ask it' },
-  /* 25 */ { kind: 'when', file, line: 118, column: 37, text: 'open.client != client', reason: 'there is nothing to ask it' },
-  /* 26 */ { kind: 'assign', file, line: 119, column: 5, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
-  /* 27 */ { kind: 'when', file, line: 126, column: 10, text: 'proposal is Some(open) and client in open.silent', reason: 'it was not asked, or has replied' },
-  /* 28 */ { kind: 'when', file, line: 126, column: 37, text: 'client in open.silent', reason: 'it was not asked, or has replied' },
-  /* 29 */ { kind: 'where', file, line: 134, column: 24, text: 'open.client == client' },
-  /* 30 */ { kind: 'when', file, line: 149, column: 10, text: 'proposal is Some(open)', reason: 'it is cancelled with the proposal' },
+  /* 0 */ { kind: 'assign', file, line: 152, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
+  /* 1 */ { kind: 'when', file, line: 153, column: 10, text: 'proposal is Some(open)', reason: 'no decision is pending' },
+  /* 2 */ { kind: 'assign', file, line: 164, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
+  /* 3 */ { kind: 'if', file, line: 165, column: 8, text: 'open.silent == {}' },
+  /* 4 */ { kind: 'if', file, line: 170, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
+  /* 5 */ { kind: 'assign', file, line: 179, column: 5, text: 'proposal := None', field: 'proposal' },
+  /* 6 */ { kind: 'when', file, line: 186, column: 10, text: 'not departing', reason: 'it is announced already' },
+  /* 7 */ { kind: 'assign', file, line: 187, column: 5, text: 'departing := true', field: 'departing' },
+  /* 8 */ { kind: 'assign', file, line: 68, column: 25, text: 'joined := members', field: 'joined' },
+  /* 9 */ { kind: 'if', file, line: 73, column: 12, text: 'peer == self' },
+  /* 10 */ { kind: 'assign', file, line: 73, column: 27, text: 'killing := killing - { node }', field: 'killing' },
+  /* 11 */ { kind: 'if', file, line: 74, column: 12, text: 'node == self' },
+  /* 12 */ { kind: 'if', file, line: 78, column: 12, text: 'peer == self' },
+  /* 13 */ { kind: 'if', file, line: 83, column: 12, text: 'peer == self' },
+  /* 14 */ { kind: 'assign', file, line: 83, column: 27, text: 'reloaders := drop(reloaders, 1)', field: 'reloaders' },
+  /* 15 */ { kind: 'when', file, line: 92, column: 10, text: 'node in joined', reason: 'the node is not a member, and the kill would hit it when it joins' },
+  /* 16 */ { kind: 'when', file, line: 93, column: 10, text: 'node not in killing', reason: 'its kill is under way' },
+  /* 17 */ { kind: 'assign', file, line: 94, column: 5, text: 'killing := killing + { node }', field: 'killing' },
+  /* 18 */ { kind: 'if', file, line: 99, column: 8, text: 'size(reloaders) < mostReloads' },
+  /* 19 */ { kind: 'assign', file, line: 100, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
+  /* 20 */ { kind: 'if', file, line: 113, column: 8, text: 'mode == Immediate' },
+  /* 21 */ { kind: 'if', file, line: 115, column: 15, text: 'proposal != None' },
+  /* 22 */ { kind: 'when', file, line: 126, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
+  /* 23 */ { kind: 'assign', file, line: 127, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
+  /* 24 */ { kind: 'when', file, line: 128, column: 10, text: 'proposal is Some(open) and open.client != client', reason: 'no other client has proposed a shutdown' },
+  /* 25 */ { kind: 'when', file, line: 128, column: 37, text: 'open.client != client', reason: 'no other client has proposed a shutdown' },
+  /* 26 */ { kind: 'assign', file, line: 129, column: 5, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
+  /* 27 */ { kind: 'when', file, line: 136, column: 10, text: 'proposal is Some(open) and client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 28 */ { kind: 'when', file, line: 136, column: 37, text: 'client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 29 */ { kind: 'where', file, line: 144, column: 24, text: 'open.client == client' },
+  /* 30 */ { kind: 'when', file, line: 159, column: 10, text: 'proposal is Some(open)', reason: 'it is cancelled with the proposal' },
 ]
 
 const rules: Rules<CfgConfig, CfgState> = {
@@ -667,7 +677,7 @@ const rules: Rules<CfgConfig, CfgState> = {
   draft: (before, write) => produce<CfgState, Open<CfgState>>(before, write),
 }
 
-/** spec/corosync/cfg.mu:46 */
+/** spec/corosync/cfg.mu:55 */
 export const Cfg: Machine<CfgConfig, CfgState, {
   hears: Regular
     | Deliver
@@ -693,7 +703,7 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   kind: 'machine',
   name: 'Cfg',
   module: 'corosync/cfg',
-  hash: '8912a57e52f82b0b54783ebc99e20b4a65889de6ec1980535d5e04c7a8e85b1f',
+  hash: 'df9748a1c66d2f87cd5deaa6e6f3cac4ea4769547176ca787a37f50ddac4c4a1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -19,9 +19,9 @@ import { type Rec, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 /**
- * Leases under clocks that drift (Gray and Cheriton, "Leases", 1989). A lender lends to one borrower at a time, and again
- * when its own clock says that the lease has ended; a borrower acts until its own clock says so. Its term is shorter by more
- * than what the two clocks may differ in that time, and begins when it asks, since nobody knows how long the answer takes.
+ * Leases under clocks that drift (Gray and Cheriton, "Leases", 1989). A lender grants the lease to one borrower at a time, and grants
+ * it again when it has expired by the lender's clock. A borrower uses it until it expires by its own clock. The borrower's term starts
+ * with its request, since the delay of the answer is unknown, and must be shorter by more than the possible drift.
  */
 
 const file = 'spec/examples/lease.mu'
@@ -32,7 +32,7 @@ export type Ask = Rec & { readonly kind: 'Ask' }
 /** spec/examples/lease.mu:6 */
 export type Lease = Rec & { readonly kind: 'Lease' }
 
-/** A choice of the world: a borrower has something to do. (spec/examples/lease.mu:8) */
+/** An input from the environment: a borrower needs the lease. (spec/examples/lease.mu:8) */
 export type Want = Rec & { readonly kind: 'Want' }
 
 export const AskShape: RecordShape = { kind: 'record', name: 'Ask', tag: true, fields: [] }

@@ -35,7 +35,7 @@ export type Vote = Rec & { readonly kind: 'Vote'; readonly term: number }
 /** spec/examples/raft.mu:5 */
 export type Heartbeat = Rec & { readonly kind: 'Heartbeat'; readonly term: number }
 
-/** The world's choice: no leader was heard of in time. (spec/examples/raft.mu:7) */
+/** An input from the environment: the election timeout expires. (spec/examples/raft.mu:7) */
 export type ElectionTimeout = Rec & { readonly kind: 'ElectionTimeout' }
 
 export const RequestVoteShape: RecordShape = {
@@ -69,7 +69,7 @@ export type RaftPhase = 'Follower' | 'Candidate' | 'Leader'
 
 export interface RaftConfig {
   readonly peers: SortedSet<NodeId>
-  /** The last term that anybody may start: it bounds the model. */
+  /** The highest term that a node may start. It bounds the model. */
   readonly terms: number
 }
 
@@ -124,7 +124,7 @@ function react(name: string, phase: RaftPhase): Reaction<RaftWork> {
     .with('start', () => () => {})
     .with('ElectionTimeout', () => match<RaftPhase, Reaction<RaftWork>>(phase)
       .with('Follower', 'Candidate', () => x => onElectionTimeout(x))
-      .with('Leader', () => ignoring('a leader waits for nobody'))
+      .with('Leader', () => ignoring('a leader has no election timeout'))
       .exhaustive())
     .with('RequestVote', () => (x, { body, from }) => onRequestVote(x, body as RequestVote, from))
     .with('Vote', () => (x, { body, from }) => onVote(x, body as Vote, from))
@@ -233,7 +233,7 @@ export const Raft: Machine<RaftConfig, RaftState, {
   kind: 'machine',
   name: 'Raft',
   module: 'examples/raft',
-  hash: '8fc36ff03cf8b7b9ca3c0e8fa0c4175948dde654912ec46fdce26bd0b9660b1c',
+  hash: '8ebb585446b8026f18babfab2cc1b83e2648335388af49614390bdc6e9acb863',
   config: settings.fields,
   phases: ['Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -20,8 +20,8 @@ import { type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 /**
- * Distributed snapshots (Chandy and Lamport, 1985). Banks pay each other coins over channels that keep the order. Any bank may
- * begin a snapshot; what the banks record of themselves and of the channels adds up to all the money, though nobody stood still.
+ * Distributed snapshots (Chandy and Lamport, 1985). Banks pay each other coins over FIFO channels, and any bank may start a snapshot.
+ * The recorded balances and channel contents add up to all the money, although payments never pause.
  */
 
 const file = 'spec/examples/snapshot.mu'
@@ -33,7 +33,7 @@ export type Coin = Rec & { readonly kind: 'Coin' }
 /** spec/examples/snapshot.mu:5 */
 export type Marker = Rec & { readonly kind: 'Marker' }
 
-/** Choices of the world. (spec/examples/snapshot.mu:7) */
+/** Inputs from the environment. (spec/examples/snapshot.mu:7) */
 export type Pay = Rec & { readonly kind: 'Pay'; readonly payee: NodeId }
 
 /** spec/examples/snapshot.mu:8 */

@@ -35,7 +35,7 @@ export type Commit = Rec & { readonly kind: 'Commit' }
 export type Abort = Rec & { readonly kind: 'Abort' }
 
 /**
- * Choices of the world: the manager may decide, a resource may prepare or give up by itself.
+ * Inputs from the environment: the manager may decide, and a resource may prepare or abort by itself.
  * (spec/examples/two-phase.mu:8)
  */
 export type DecideCommit = Rec & { readonly kind: 'DecideCommit' }

@@ -60,34 +60,49 @@ import {
 } from '../totem/types.ts'
 
 /**
- * Closed process groups as corosync's cpg.c has them (cpg_overview(3)): processes join named groups, are told who else is
- * in them, and get what members multicast, all of it in the ring's one order, their own messages included.
+ * Closed process groups, as in corosync's cpg.c (cpg_overview(3)). Processes join named groups, and receive membership changes and the
+ * members' multicasts, including their own, in the ring's total order.
  *
- * What differs from corosync, meant each time:
- * - Who came along is counted from the ring on which groups were last synchronised, and not from the ring just before: a
- * node that was away while a synchronisation was cut short is told as left (mutant ForgetsWhoWasAway).
- * - A process that left is told its own leave, and nothing after that; it may join again.
- * - A leave of a process that nobody knows is told to nobody.
- * - The totem configuration is told at each join, without asking for it.
- * - Requests during a synchronisation wait for its end, where corosync has the client try again.
+ * Messages. Nodes multicast `ProcJoin`, `ProcLeave`, `GroupMcast` and fragments, and during a synchronisation `Downlist` and
+ * `JoinList`. Clients use the `Cpg…` signals below.
+ *
+ * A normal run:
+ *
+ * 1. A client requests `CpgJoin`, and its node multicasts `ProcJoin`. On delivery, each node sends `CpgConfchg` to its members.
+ * 2. `CpgMcast` becomes a `GroupMcast`, which each node passes to its members as `CpgDeliver`.
+ * 3. On a new ring, each node multicasts its processes in `JoinList`. `Activate` removes the processes of lost nodes and adds new
+ * ones.
+ *
+ * Invariants, checked by `Groups2` and the models derived from it (groups/models/cpg): nodes at the same point of the order know the
+ * same processes (`sameProcesses`), each membership change matches its lists (`explained`), and members receive messages once, in one
+ * order and without gaps (`once`, `ordered`, `unbroken`).
+ *
+ * Deliberate differences from corosync:
+ *
+ * - Lost nodes are computed since the last completed synchronisation, not since the previous ring. A node that was absent during an
+ * interrupted synchronisation is therefore reported as left (mutant ForgetsWhoWasAway).
+ * - A process that leaves receives its own leave and nothing after it. It may join again.
+ * - The leave of an unknown process is not reported.
+ * - The totem configuration is reported at each join, without a request.
+ * - Requests during a synchronisation wait for its end, whereas corosync makes the client try again.
  * - The fragments of a large message enter the ring's queue together, so a new ring does not interrupt their sender.
  */
 
 const file = 'spec/groups/cpg.mu'
 const { int, itemAt, min, sum, unmatched, valueAt } = partialOps(file)
 
-/** A member of a group, as it is told. (spec/groups/cpg.mu:17) */
+/** A member of a group, as it is reported to clients. (spec/groups/cpg.mu:32) */
 export type Address = Rec & { readonly node: NodeId; readonly pid: number }
 
-/** Who came or went, and why. (spec/groups/cpg.mu:19) */
+/** A process that joined or left, and the reason. (spec/groups/cpg.mu:34) */
 export type Change = Rec & { readonly node: NodeId; readonly pid: number; readonly reason: CpgReason }
 
-/** What becomes of a request; the names are those of cs_error_t. (spec/groups/cpg.mu:21) */
+/** The result of a request. The names are those of cs_error_t. (spec/groups/cpg.mu:36) */
 export type CpgResult = 'Ok' | 'TryAgain' | 'Exist' | 'NotExist' | 'Busy' | 'TooBig' | 'NotSupported'
 
 /**
- * From a client, a number that whoever runs the node gives out: a process, by its number, wants to be in a group. Of one
- * group at a time. (spec/groups/cpg.mu:27)
+ * From a client, which the host identifies by a number: join a group as process `pid`. A client is in one group at a time.
+ * (spec/groups/cpg.mu:41)
  */
 export type CpgJoin = Rec & {
   readonly kind: 'CpgJoin'
@@ -96,10 +111,10 @@ export type CpgJoin = Rec & {
   readonly pid: number
 }
 
-/** spec/groups/cpg.mu:28 */
+/** spec/groups/cpg.mu:42 */
 export type CpgLeave = Rec & { readonly kind: 'CpgLeave'; readonly client: number }
 
-/** Multicast this to the group; `size` is in bytes. (spec/groups/cpg.mu:30) */
+/** Multicast this to the group; `size` is in bytes. (spec/groups/cpg.mu:44) */
 export type CpgMcast = Rec & {
   readonly kind: 'CpgMcast'
   readonly client: number
@@ -107,23 +122,23 @@ export type CpgMcast = Rec & {
   readonly size: number
 }
 
-/** A piece of a message, of at most `largest` bytes. (spec/groups/cpg.mu:32) */
+/** A piece of a message, of at most `largest` bytes. (spec/groups/cpg.mu:46) */
 export type Fragment = Rec & { readonly body: string; readonly size: number }
 
-/** Multicast one message that is too large for `CpgMcast`. (spec/groups/cpg.mu:34) */
+/** Multicast one message that is too large for `CpgMcast`. (spec/groups/cpg.mu:48) */
 export type CpgMcastFragments = Rec & {
   readonly kind: 'CpgMcastFragments'
   readonly client: number
   readonly fragments: List<Fragment>
 }
 
-/** The client is gone, without a word or with one. (spec/groups/cpg.mu:36) */
+/** The client has finalised or disconnected. (spec/groups/cpg.mu:50) */
 export type CpgFinalize = Rec & { readonly kind: 'CpgFinalize'; readonly client: number }
 
-/** To a client: what becomes of its last request. (spec/groups/cpg.mu:39) */
+/** To a client: the result of its last request. (spec/groups/cpg.mu:53) */
 export type CpgAnswer = Rec & { readonly kind: 'CpgAnswer'; readonly client: number; readonly result: CpgResult }
 
-/** To members: a message, in parts to be put together. (spec/groups/cpg.mu:41) */
+/** To members: a message, in parts to be put together. (spec/groups/cpg.mu:55) */
 export type CpgDeliver = Rec & {
   readonly kind: 'CpgDeliver'
   readonly clients: SortedSet<number>
@@ -133,7 +148,10 @@ export type CpgDeliver = Rec & {
   readonly parts: List<string>
 }
 
-/** To members: who is in the group from here on, who left, who joined. (spec/groups/cpg.mu:43) */
+/**
+ * To members: the new membership of the group, and the processes that left and joined.
+ * (spec/groups/cpg.mu:57)
+ */
 export type CpgConfchg = Rec & {
   readonly kind: 'CpgConfchg'
   readonly clients: SortedSet<number>
@@ -143,7 +161,7 @@ export type CpgConfchg = Rec & {
   readonly joined: SortedSet<Change>
 }
 
-/** To members: the ring, once groups are synchronised on it. (spec/groups/cpg.mu:45) */
+/** To members: the ring, once groups are synchronised on it. (spec/groups/cpg.mu:59) */
 export type CpgTotemConfchg = Rec & {
   readonly kind: 'CpgTotemConfchg'
   readonly clients: SortedSet<number>
@@ -151,21 +169,21 @@ export type CpgTotemConfchg = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** A process of a group, by its node and its number there. (spec/groups/cpg.mu:48) */
+/** A process of a group, by its node and its number there. (spec/groups/cpg.mu:62) */
 export type Process = Rec & { readonly group: string; readonly node: NodeId; readonly pid: number }
 
 /**
- * How far a client's membership is. `Closed`: it is gone, and its leave is on its way.
- * (spec/groups/cpg.mu:51)
+ * The state of a client's membership. `Closed` means that the client has disconnected and its leave is in flight.
+ * (spec/groups/cpg.mu:65)
  */
 export type Membership = 'Joining' | 'Joined' | 'Leaving' | 'Closed'
 
-/** spec/groups/cpg.mu:52 */
+/** spec/groups/cpg.mu:66 */
 export type Client = Rec & { readonly group: string; readonly pid: number; readonly membership: Membership }
 
 /**
- * A message in fragments: what is here, in bytes too, and the clients who were members at its first one.
- * (spec/groups/cpg.mu:55)
+ * A message being reassembled: its parts so far, their size, and the clients that were members at its first fragment.
+ * (spec/groups/cpg.mu:69)
  */
 export type Fragments = Rec & {
   readonly parts: List<string>
@@ -375,13 +393,13 @@ export const largest: number = 1047552
 /** No message that comes in fragments is larger; a longer one is dropped. */
 export const largestWhole: number = 16777216
 
-/** What a message takes beside its body, in bytes. */
+/** The size of a message's headers, in bytes. */
 export const overhead: number = 200
 
-/** So many requests wait for the end of a synchronisation; a leave waits all the same. */
+/** The number of requests that may wait for the end of a synchronisation. A leave is queued even beyond it. */
 export const mostHeld: number = 1000
 
-/** spec/groups/cpg.mu:66 */
+/** spec/groups/cpg.mu:80 */
 export function inGroup(all: SortedSet<Process>, group: string): SortedSet<Process> {
   return only(all, p => p.group === group)
 }
@@ -389,7 +407,7 @@ export function inGroup(all: SortedSet<Process>, group: string): SortedSet<Proce
 export interface CpgConfig {
   /** Whether this node has process groups. */
   readonly enabled: boolean
-  /** How many bytes of its clients a node has under way before they have to try again. */
+  /** The number of bytes that this node's clients may have in flight before they get `TryAgain`. */
   readonly underWay: number
 }
 
@@ -400,15 +418,15 @@ export interface CpgState {
   readonly processes: SortedSet<Process>
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
-  /** The members when groups were last synchronised, and who of them came along through all rings since. */
+  /** The members at the last completed synchronisation. `along` holds those that were in every ring since. */
   readonly settled: SortedSet<NodeId>
   readonly along: SortedSet<NodeId>
-  /** Which processes members have, as they said in this synchronisation. */
+  /** The processes that members have listed in this synchronisation. */
   readonly listed: SortedSet<Process>
   readonly synchronised: boolean
-  /** What waits for the end of the synchronisation. */
+  /** The messages that wait for the end of the synchronisation. */
   readonly held: List<Payload>
-  /** Bytes of this node's clients that have not come back yet, overhead included. */
+  /** The bytes, including overhead, that this node's clients have sent and that have not been delivered back yet. */
   readonly owed: number
   readonly fragments: SortedMap<Process, Fragments>
   readonly armed: SortedSet<Named>
@@ -466,7 +484,7 @@ function react(name: string): Reaction<CpgWork> {
     .with('Deliver', () => onlyFor(
       'payload',
       ['ProcJoin', 'ProcLeave', 'JoinList', 'GroupMcast', 'GroupFragment', 'GroupFragmentOf'],
-      'of another service, or of those who were lost: each node sees for itself',
+      'the message is for another service, or is a downlist, which each node computes itself',
       (x, { body }) => onDeliver(x, body as Deliver),
     ))
     .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
@@ -477,7 +495,7 @@ function react(name: string): Reaction<CpgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/cpg.mu:97 */
+/** spec/groups/cpg.mu:111 */
 function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   const { state } = x
   const result = admission(x, client, group, pid)
@@ -487,7 +505,7 @@ function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   say(x, ProcJoin$({ kind: 'ProcJoin', group, pid }))
 }
 
-/** spec/groups/cpg.mu:119 */
+/** spec/groups/cpg.mu:133 */
 function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
   const { state } = x
   const mine = get(state.clients, client)
@@ -496,7 +514,7 @@ function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
       if (x.asked(25, mine.membership === 'Joined')) {
         state.clients = x.wrote(
           26,
-          put(state.clients, client, alter(valueAt(state.clients, client, '122:9'), { membership: 'Leaving' })),
+          put(state.clients, client, alter(valueAt(state.clients, client, '136:9'), { membership: 'Leaving' })),
         )
         say(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ByLeave' }))
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'Ok' }))
@@ -511,11 +529,11 @@ function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
       x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'NotExist' }))
       break matched
     }
-    unmatched('120:5')
+    unmatched('134:5')
   }
 }
 
-/** spec/groups/cpg.mu:131 */
+/** spec/groups/cpg.mu:145 */
 function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast): void {
   const { state } = x
   const mine = get(state.clients, client)
@@ -524,8 +542,8 @@ function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast):
       if (x.asked(27, among<Membership>(mine.membership, 'Joining', 'Joined'))) {
         const result: CpgResult = (bytes > largest ? 'TooBig' : capacity(x, bytes)) as CpgResult
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
-        if (!x.asked(28, result === 'Ok')) return x.refuse(28) // there is no room for it
-        state.owed = x.wrote(29, int(int(state.owed + bytes, '137:17') + overhead, '137:17'))
+        if (!x.asked(28, result === 'Ok')) return x.refuse(28) // the message is too large, or the send queue is full
+        state.owed = x.wrote(29, int(int(state.owed + bytes, '151:17') + overhead, '151:17'))
         say(x, GroupMcast$({ kind: 'GroupMcast', group: mine.group, pid: mine.pid, body: body2, size: bytes }))
         break matched
       }
@@ -537,23 +555,23 @@ function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast):
   }
 }
 
-/** spec/groups/cpg.mu:144 */
+/** spec/groups/cpg.mu:158 */
 function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFragments): void {
   const { state } = x
   const mine = get(state.clients, client)
   matched: {
     if (mine !== null) {
       if (x.asked(30, among<Membership>(mine.membership, 'Joining', 'Joined'))) {
-        const whole = sum(all.items.map(one => one.size), '147:21')
+        const whole = sum(all.items.map(one => one.size), '161:21')
         const fits = size(all) > 1 && whole <= largestWhole && all.items.every(one2 => one2.size <= largest)
         const result: CpgResult = (fits ? capacity(x, whole) : 'TooBig') as CpgResult
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
-        if (!x.asked(31, result === 'Ok')) return x.refuse(31) // there is no room for it
-        state.owed = x.wrote(32, int(int(state.owed + whole, '152:17') + int(size(all) * overhead, '152:32'), '152:17'))
+        if (!x.asked(31, result === 'Ok')) return x.refuse(31) // the message is too large, or the send queue is full
+        state.owed = x.wrote(32, int(int(state.owed + whole, '166:17') + int(size(all) * overhead, '166:32'), '166:17'))
         for (const i of indices(all).items) {
           const place: FragmentPlace = (i === 0
             ? 'FirstFragment'
-            : int(i + 1, '154:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPlace
+            : int(i + 1, '168:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPlace
           say(
             x,
             GroupFragmentOf$({
@@ -562,8 +580,8 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
               group: mine.group,
               pid: mine.pid,
               place,
-              body: itemAt(all, i, '155:67').body,
-              size: itemAt(all, i, '155:80').size,
+              body: itemAt(all, i, '169:67').body,
+              size: itemAt(all, i, '169:80').size,
             }),
           )
         }
@@ -577,7 +595,7 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
   }
 }
 
-/** spec/groups/cpg.mu:167 */
+/** spec/groups/cpg.mu:181 */
 function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   const { state } = x
   if (!x.asked(33, get(state.clients, client) !== null)) return x.refuse(33) // it was in no group
@@ -588,12 +606,12 @@ function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
     }
     state.clients = x.wrote(
       35,
-      put(state.clients, client, alter(valueAt(state.clients, client, '172:5'), { membership: 'Closed' })),
+      put(state.clients, client, alter(valueAt(state.clients, client, '186:5'), { membership: 'Closed' })),
     )
   } else {}
 }
 
-/** spec/groups/cpg.mu:204 */
+/** spec/groups/cpg.mu:218 */
 function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   const { config, self, state } = x
   if (payload.kind === 'ProcJoin') {
@@ -612,7 +630,7 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   } else if (payload.kind === 'GroupMcast') {
     const { group: group3, pid: pid3, body: body2, size: bytes } = payload
     if (x.asked(38, peer === self)) {
-      state.owed = x.wrote(39, Math.max(0, int(int(state.owed - bytes, '213:42') - overhead, '213:42')))
+      state.owed = x.wrote(39, Math.max(0, int(int(state.owed - bytes, '227:42') - overhead, '227:42')))
     }
     deliver(x, group3, peer, pid3, List.of<string>(body2), listeners(x, group3))
   } else if (payload.kind === 'GroupFragment') {
@@ -622,18 +640,18 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
     const { group: group5, pid: pid5, place: place2, body: body4, size: bytes3 } = payload
     collect(x, Process$({ group: group5, node: peer, pid: pid5 }), place2, body4, bytes3)
   } else {
-    x.ignore('of another service, or of those who were lost: each node sees for itself')
+    x.ignore('the message is for another service, or is a downlist, which each node computes itself')
   }
 }
 
-/** spec/groups/cpg.mu:287 */
+/** spec/groups/cpg.mu:301 */
 function onTransitional(x: CpgWork, { members: came }: Transitional): void {
   const { config, state } = x
   if (!x.asked(40, config.enabled)) return x.refuse(40) // there are no process groups here
   state.along = x.wrote(41, intersect(state.along, came))
 }
 
-/** spec/groups/cpg.mu:292 */
+/** spec/groups/cpg.mu:306 */
 function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   if (!x.asked(42, config.enabled)) return x.refuse(42) // there are no process groups here
@@ -643,7 +661,10 @@ function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void
   state.synchronised = x.wrote(46, false)
 }
 
-/** Whom this node lost, for the others' logs, and then the processes that it has. (spec/groups/cpg.mu:301) */
+/**
+ * Multicasts the nodes that this node lost, for the others' logs, and then its own processes.
+ * (spec/groups/cpg.mu:315)
+ */
 function onTurn(x: CpgWork, { service }: Turn): void {
   const { config, self, state } = x
   if (!x.asked(47, config.enabled && service === 2)) return x.refuse(47) // another service has its turn
@@ -660,8 +681,8 @@ function onTurn(x: CpgWork, { service }: Turn): void {
 }
 
 /**
- * Processes of lost nodes go, those that members have come, those that nobody has any more go.
- * (spec/groups/cpg.mu:309)
+ * Removes the processes of lost nodes, adds those that members listed, and removes remote ones that no member listed.
+ * (spec/groups/cpg.mu:323)
  */
 function onActivate(x: CpgWork, { service }: Activate): void {
   const { config, self, state } = x
@@ -670,16 +691,16 @@ function onActivate(x: CpgWork, { service }: Activate): void {
   state.settled = x.wrote(50, state.members)
   state.along = x.wrote(51, state.members)
   remove(x, only(state.processes, p => has(lost, p.node)), 'NodeDown')
-  const news = without(only(state.listed, p2 => p2.node !== self), state.processes)
-  state.processes = x.wrote(52, union(state.processes, news))
+  const added = without(only(state.listed, p2 => p2.node !== self), state.processes)
+  state.processes = x.wrote(52, union(state.processes, added))
   for (const [c, one] of pairs(state.clients)) {
-    if (x.asked(53, speaksFor(x, c) && size(inGroup(news, one.group)) !== 0)) {
+    if (x.asked(53, speaksFor(x, c) && size(inGroup(added, one.group)) !== 0)) {
       tell(
         x,
         one.group,
         emptySet<Change>(),
         setOf<Change>(
-          inGroup(news, one.group).items.map(p3 => Change$({ node: p3.node, pid: p3.pid, reason: 'NodeUp' })),
+          inGroup(added, one.group).items.map(p3 => Change$({ node: p3.node, pid: p3.pid, reason: 'NodeUp' })),
         ),
       )
     }
@@ -696,7 +717,7 @@ function onActivate(x: CpgWork, { service }: Activate): void {
   }
 }
 
-/** spec/groups/cpg.mu:328 */
+/** spec/groups/cpg.mu:342 */
 function onSyncDone(x: CpgWork): void {
   const { config, state } = x
   if (!x.asked(56, config.enabled)) return x.refuse(56) // there are no process groups here
@@ -707,7 +728,7 @@ function onSyncDone(x: CpgWork): void {
   state.held = x.wrote(58, List.of<Payload>())
 }
 
-/** Groups speak on a ring only when they know who is in them. (spec/groups/cpg.mu:176) */
+/** Multicasts a message, or holds it until the groups are synchronised on this ring. (spec/groups/cpg.mu:190) */
 function say(x: CpgWork, payload: Payload): void {
   const { state } = x
   if (x.asked(0, state.synchronised)) {
@@ -718,8 +739,8 @@ function say(x: CpgWork, payload: Payload): void {
 }
 
 /**
- * Who came is a member now, and who went is none; clients of this node learn it of themselves here.
- * (spec/groups/cpg.mu:190)
+ * Reports a membership change to the local members. Local clients in `joined` become members here.
+ * (spec/groups/cpg.mu:204)
  */
 function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
   const { self, state } = x
@@ -732,22 +753,22 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   for (const c2 of fresh2.items) {
     state.clients = x.wrote(
       2,
-      put(state.clients, c2, alter(valueAt(state.clients, c2, '193:22'), { membership: 'Joined' })),
+      put(state.clients, c2, alter(valueAt(state.clients, c2, '207:22'), { membership: 'Joined' })),
     )
   }
-  const told = listeners(x, group)
-  if (x.asked(3, size(told) !== 0)) {
+  const recipients = listeners(x, group)
+  if (x.asked(3, size(recipients) !== 0)) {
     const members = setOf<Address>(
       inGroup(state.processes, group).items.map(p => Address$({ node: p.node, pid: p.pid })),
     )
-    x.emit(CpgConfchg$({ kind: 'CpgConfchg', clients: told, group, members, left, joined }))
+    x.emit(CpgConfchg$({ kind: 'CpgConfchg', clients: recipients, group, members, left, joined }))
   }
   if (x.asked(4, size(fresh2) !== 0)) {
     x.emit(CpgTotemConfchg$({ kind: 'CpgTotemConfchg', clients: fresh2, ring: state.ring, members: state.settled }))
   }
 }
 
-/** spec/groups/cpg.mu:226 */
+/** spec/groups/cpg.mu:240 */
 function enter(x: CpgWork, who: Process): void {
   const { config, state } = x
   if (!x.asked(5, config.enabled)) return // there are no process groups here
@@ -756,7 +777,7 @@ function enter(x: CpgWork, who: Process): void {
   tell(x, who.group, emptySet<Change>(), setOf<Change>([Change$({ node: who.node, pid: who.pid, reason: 'ByJoin' })]))
 }
 
-/** spec/groups/cpg.mu:233 */
+/** spec/groups/cpg.mu:247 */
 function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   const { self, state } = x
   const gone = setOf<number>(
@@ -771,7 +792,7 @@ function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   state.clients = x.wrote(8, dropKeys(state.clients, gone))
 }
 
-/** Groups of which somebody is gone are told, each once. (spec/groups/cpg.mu:244) */
+/** Removes processes, and notifies each affected group once. (spec/groups/cpg.mu:258) */
 function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   const { state } = x
   const known = intersect(gone, state.processes)
@@ -789,7 +810,10 @@ function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   }
 }
 
-/** To members of this node, if the sender's node has a member. (spec/groups/cpg.mu:256) */
+/**
+ * Delivers a message to the local members, provided that the sender's node has a member in the group.
+ * (spec/groups/cpg.mu:270)
+ */
 function deliver(
   x: CpgWork,
   group: string,
@@ -800,18 +824,21 @@ function deliver(
 ): void {
   const { state } = x
   if (!x.asked(12, size(members) !== 0)) return // nobody here is in this group
-  // of a node without a member
+  // the sender's node has no member in the group
   if (!x.asked(13, state.processes.items.some(p => p.group === group && p.node === node))) return
   x.emit(CpgDeliver$({ kind: 'CpgDeliver', clients: members, group, node, pid, parts }))
 }
 
-/** Whoever joined after the first fragment gets none of it. (spec/groups/cpg.mu:263) */
+/**
+ * Reassembles a message. A client that joined after the first fragment does not receive it.
+ * (spec/groups/cpg.mu:277)
+ */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
   const { self, state } = x
   if (x.asked(14, who.node === self)) {
-    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '264:42') - overhead, '264:42')))
+    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '278:42') - overhead, '278:42')))
   }
-  if (!x.asked(16, has(state.processes, who))) return // of nobody in the group
+  if (!x.asked(16, has(state.processes, who))) return // the sender is not in the group
   if (x.asked(17, place === 'FirstFragment')) {
     state.fragments = x.wrote(
       18,
@@ -824,7 +851,7 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
     } else {
       const now = Fragments$({
         parts: append(before2.parts, body2),
-        bytes: int(before2.bytes + bytes, '272:73'),
+        bytes: int(before2.bytes + bytes, '286:73'),
         clients: before2.clients,
       })
       state.fragments = x.wrote(19, dropKeys(state.fragments, setOf<Process>([who])))
@@ -838,7 +865,7 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
   }
 }
 
-/** spec/groups/cpg.mu:105 */
+/** spec/groups/cpg.mu:119 */
 function admission({ config, state }: CpgReading, client: number, group: string, pid: number): CpgResult {
   if (!config.enabled) {
     return 'NotSupported'
@@ -859,13 +886,13 @@ function admission({ config, state }: CpgReading, client: number, group: string,
   return mine.membership === 'Leaving' ? 'Busy' : 'Exist'
 }
 
-/** spec/groups/cpg.mu:162 */
+/** spec/groups/cpg.mu:176 */
 function capacity({ config, state }: CpgReading, bytes: number): CpgResult {
-  const full = state.owed > 0 && int(int(state.owed + bytes, '163:29') + overhead, '163:29') > config.underWay
+  const full = state.owed > 0 && int(int(state.owed + bytes, '177:29') + overhead, '177:29') > config.underWay
   return full || size(state.held) >= mostHeld ? 'TryAgain' : 'Ok'
 }
 
-/** Those who are told what happens in a group. (spec/groups/cpg.mu:183) */
+/** The local clients that receive the events of a group. (spec/groups/cpg.mu:197) */
 function listeners({ state }: CpgReading, group: string): SortedSet<number> {
   return setOf<number>(
     pairs(state.clients).filter(
@@ -875,18 +902,18 @@ function listeners({ state }: CpgReading, group: string): SortedSet<number> {
 }
 
 /**
- * One client of each group that this node has clients in: who tells of a group goes through these.
- * (spec/groups/cpg.mu:187)
+ * Whether a client is the lowest of its group on this node. Loops use this to visit each group once.
+ * (spec/groups/cpg.mu:201)
  */
 function speaksFor({ state }: CpgReading, client: number): boolean {
   return client ===
     min(
       setOf<number>(
-        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '187:96').group).map(
+        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '201:96').group).map(
           ([c, one]) => c
         ),
       ),
-      '187:47',
+      '201:47',
     )
 }
 
@@ -903,65 +930,65 @@ const settings: Settings<CpgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 177, column: 8, text: 'synchronised' },
-  /* 1 */ { kind: 'assign', file, line: 177, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 193, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
-  /* 3 */ { kind: 'if', file, line: 195, column: 8, text: 'told != {}' },
-  /* 4 */ { kind: 'if', file, line: 199, column: 8, text: 'fresh != {}' },
-  /* 5 */ { kind: 'when', file, line: 227, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 6 */ { kind: 'when', file, line: 228, column: 10, text: 'who not in processes', reason: 'it is there already' },
-  /* 7 */ { kind: 'assign', file, line: 229, column: 5, text: 'processes := processes + { who }', field: 'processes' },
-  /* 8 */ { kind: 'assign', file, line: 240, column: 5, text: 'clients := clients - gone', field: 'clients' },
-  /* 9 */ { kind: 'assign', file, line: 246, column: 5, text: 'processes := processes - known', field: 'processes' },
-  /* 10 */ { kind: 'assign', file, line: 247, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
-  /* 11 */ { kind: 'if', file, line: 249, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
-  /* 12 */ { kind: 'when', file, line: 257, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
-  /* 13 */ { kind: 'when', file, line: 258, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'of a node without a member' },
-  /* 14 */ { kind: 'if', file, line: 264, column: 8, text: 'who.node == self' },
-  /* 15 */ { kind: 'assign', file, line: 264, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 16 */ { kind: 'when', file, line: 265, column: 10, text: 'who in processes', reason: 'of nobody in the group' },
-  /* 17 */ { kind: 'if', file, line: 266, column: 8, text: 'place == FirstFragment' },
-  /* 18 */ { kind: 'assign', file, line: 267, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
-  /* 19 */ { kind: 'assign', file, line: 273, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
-  /* 20 */ { kind: 'when', file, line: 274, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
-  /* 21 */ { kind: 'if', file, line: 275, column: 14, text: 'place == LastFragment' },
-  /* 22 */ { kind: 'assign', file, line: 278, column: 13, text: 'fragments[who] := now', field: 'fragments' },
-  /* 23 */ { kind: 'when', file, line: 100, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 24 */ { kind: 'assign', file, line: 101, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
-  /* 25 */ { kind: 'where', file, line: 121, column: 24, text: 'mine.membership == Joined' },
-  /* 26 */ { kind: 'assign', file, line: 122, column: 9, text: 'clients[client].membership := Leaving', field: 'clients' },
-  /* 27 */ { kind: 'where', file, line: 133, column: 24, text: 'mine.membership in { Joining, Joined }' },
-  /* 28 */ { kind: 'when', file, line: 136, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
-  /* 29 */ { kind: 'assign', file, line: 137, column: 9, text: 'owed := owed + bytes + overhead', field: 'owed' },
-  /* 30 */ { kind: 'where', file, line: 146, column: 24, text: 'mine.membership in { Joining, Joined }' },
-  /* 31 */ { kind: 'when', file, line: 151, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
-  /* 32 */ { kind: 'assign', file, line: 152, column: 9, text: 'owed := owed + whole + size(all) * overhead', field: 'owed' },
-  /* 33 */ { kind: 'when', file, line: 168, column: 10, text: 'get(clients, client) is Some(mine)', reason: 'it was in no group' },
-  /* 34 */ { kind: 'if', file, line: 169, column: 8, text: 'mine.membership != Leaving' },
-  /* 35 */ { kind: 'assign', file, line: 172, column: 5, text: 'clients[client].membership := Closed', field: 'clients' },
-  /* 36 */ { kind: 'when', file, line: 209, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 37 */ { kind: 'assign', file, line: 210, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
-  /* 38 */ { kind: 'if', file, line: 213, column: 12, text: 'peer == self' },
-  /* 39 */ { kind: 'assign', file, line: 213, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 40 */ { kind: 'when', file, line: 288, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 41 */ { kind: 'assign', file, line: 289, column: 5, text: 'along := along & came', field: 'along' },
-  /* 42 */ { kind: 'when', file, line: 293, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 43 */ { kind: 'assign', file, line: 294, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 44 */ { kind: 'assign', file, line: 295, column: 5, text: 'members := all', field: 'members' },
-  /* 45 */ { kind: 'assign', file, line: 296, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 46 */ { kind: 'assign', file, line: 297, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 47 */ { kind: 'when', file, line: 302, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
-  /* 48 */ { kind: 'if', file, line: 305, column: 8, text: 'own != {}' },
-  /* 49 */ { kind: 'when', file, line: 310, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
-  /* 50 */ { kind: 'assign', file, line: 312, column: 5, text: 'settled := members', field: 'settled' },
-  /* 51 */ { kind: 'assign', file, line: 313, column: 5, text: 'along := members', field: 'along' },
-  /* 52 */ { kind: 'assign', file, line: 316, column: 5, text: 'processes := processes + news', field: 'processes' },
-  /* 53 */ { kind: 'if', file, line: 318, column: 10, text: 'speaksFor(c) and inGroup(news, one.group) != {}' },
-  /* 54 */ { kind: 'assign', file, line: 323, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 55 */ { kind: 'if', file, line: 325, column: 8, text: 'all != {}' },
-  /* 56 */ { kind: 'when', file, line: 329, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 57 */ { kind: 'assign', file, line: 330, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 58 */ { kind: 'assign', file, line: 332, column: 5, text: 'held := []', field: 'held' },
+  /* 0 */ { kind: 'if', file, line: 191, column: 8, text: 'synchronised' },
+  /* 1 */ { kind: 'assign', file, line: 191, column: 56, text: 'held := append(held, payload)', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 207, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
+  /* 3 */ { kind: 'if', file, line: 209, column: 8, text: 'recipients != {}' },
+  /* 4 */ { kind: 'if', file, line: 213, column: 8, text: 'fresh != {}' },
+  /* 5 */ { kind: 'when', file, line: 241, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 6 */ { kind: 'when', file, line: 242, column: 10, text: 'who not in processes', reason: 'it is there already' },
+  /* 7 */ { kind: 'assign', file, line: 243, column: 5, text: 'processes := processes + { who }', field: 'processes' },
+  /* 8 */ { kind: 'assign', file, line: 254, column: 5, text: 'clients := clients - gone', field: 'clients' },
+  /* 9 */ { kind: 'assign', file, line: 260, column: 5, text: 'processes := processes - known', field: 'processes' },
+  /* 10 */ { kind: 'assign', file, line: 261, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
+  /* 11 */ { kind: 'if', file, line: 263, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
+  /* 12 */ { kind: 'when', file, line: 271, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
+  /* 13 */ { kind: 'when', file, line: 272, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'the sender\'s node has no member in the group' },
+  /* 14 */ { kind: 'if', file, line: 278, column: 8, text: 'who.node == self' },
+  /* 15 */ { kind: 'assign', file, line: 278, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 16 */ { kind: 'when', file, line: 279, column: 10, text: 'who in processes', reason: 'the sender is not in the group' },
+  /* 17 */ { kind: 'if', file, line: 280, column: 8, text: 'place == FirstFragment' },
+  /* 18 */ { kind: 'assign', file, line: 281, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
+  /* 19 */ { kind: 'assign', file, line: 287, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
+  /* 20 */ { kind: 'when', file, line: 288, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
+  /* 21 */ { kind: 'if', file, line: 289, column: 14, text: 'place == LastFragment' },
+  /* 22 */ { kind: 'assign', file, line: 292, column: 13, text: 'fragments[who] := now', field: 'fragments' },
+  /* 23 */ { kind: 'when', file, line: 114, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 24 */ { kind: 'assign', file, line: 115, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
+  /* 25 */ { kind: 'where', file, line: 135, column: 24, text: 'mine.membership == Joined' },
+  /* 26 */ { kind: 'assign', file, line: 136, column: 9, text: 'clients[client].membership := Leaving', field: 'clients' },
+  /* 27 */ { kind: 'where', file, line: 147, column: 24, text: 'mine.membership in { Joining, Joined }' },
+  /* 28 */ { kind: 'when', file, line: 150, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 29 */ { kind: 'assign', file, line: 151, column: 9, text: 'owed := owed + bytes + overhead', field: 'owed' },
+  /* 30 */ { kind: 'where', file, line: 160, column: 24, text: 'mine.membership in { Joining, Joined }' },
+  /* 31 */ { kind: 'when', file, line: 165, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 32 */ { kind: 'assign', file, line: 166, column: 9, text: 'owed := owed + whole + size(all) * overhead', field: 'owed' },
+  /* 33 */ { kind: 'when', file, line: 182, column: 10, text: 'get(clients, client) is Some(mine)', reason: 'it was in no group' },
+  /* 34 */ { kind: 'if', file, line: 183, column: 8, text: 'mine.membership != Leaving' },
+  /* 35 */ { kind: 'assign', file, line: 186, column: 5, text: 'clients[client].membership := Closed', field: 'clients' },
+  /* 36 */ { kind: 'when', file, line: 223, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 37 */ { kind: 'assign', file, line: 224, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
+  /* 38 */ { kind: 'if', file, line: 227, column: 12, text: 'peer == self' },
+  /* 39 */ { kind: 'assign', file, line: 227, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 40 */ { kind: 'when', file, line: 302, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 41 */ { kind: 'assign', file, line: 303, column: 5, text: 'along := along & came', field: 'along' },
+  /* 42 */ { kind: 'when', file, line: 307, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 43 */ { kind: 'assign', file, line: 308, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 44 */ { kind: 'assign', file, line: 309, column: 5, text: 'members := all', field: 'members' },
+  /* 45 */ { kind: 'assign', file, line: 310, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 46 */ { kind: 'assign', file, line: 311, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 47 */ { kind: 'when', file, line: 316, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
+  /* 48 */ { kind: 'if', file, line: 319, column: 8, text: 'own != {}' },
+  /* 49 */ { kind: 'when', file, line: 324, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
+  /* 50 */ { kind: 'assign', file, line: 326, column: 5, text: 'settled := members', field: 'settled' },
+  /* 51 */ { kind: 'assign', file, line: 327, column: 5, text: 'along := members', field: 'along' },
+  /* 52 */ { kind: 'assign', file, line: 330, column: 5, text: 'processes := processes + added', field: 'processes' },
+  /* 53 */ { kind: 'if', file, line: 332, column: 10, text: 'speaksFor(c) and inGroup(added, one.group) != {}' },
+  /* 54 */ { kind: 'assign', file, line: 337, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 55 */ { kind: 'if', file, line: 339, column: 8, text: 'all != {}' },
+  /* 56 */ { kind: 'when', file, line: 343, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 57 */ { kind: 'assign', file, line: 344, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 58 */ { kind: 'assign', file, line: 346, column: 5, text: 'held := []', field: 'held' },
 ]
 
 const rules: Rules<CpgConfig, CpgState> = {
@@ -983,7 +1010,7 @@ const rules: Rules<CpgConfig, CpgState> = {
   draft: (before, write) => produce<CpgState, Open<CpgState>>(before, write),
 }
 
-/** spec/groups/cpg.mu:68 */
+/** spec/groups/cpg.mu:82 */
 export const Cpg: Machine<CpgConfig, CpgState, {
   hears: CpgJoin
     | CpgLeave
@@ -1002,7 +1029,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'groups/cpg',
-  hash: '4b4be81869e1c160183f678fc44df19c24a8c5c04cb19b15b74769be1a2278ee',
+  hash: 'df43c57086542659092a717ca775d2fc3451c0f191b9f6fab51eb30cac00fd59',
   config: settings.fields,
   phases: [],
   state: rules.state,

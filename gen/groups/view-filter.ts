@@ -60,57 +60,74 @@ import {
 /**
  * Virtual synchrony over extended virtual synchrony: a filter between the ring and a group of stateful processes.
  *
- * Extended virtual synchrony merges what was partitioned; whoever keeps state wants no merges. A process that has state
- * (it is dirty) goes on only in the company in which it got it; a clean one is let in, and synced from the view that lets
- * it in; all other dirty ones are evicted and must start anew. Where nobody can tell who is right, all wait, and say why.
+ * Extended virtual synchrony merges partitions, but replicated state cannot be merged. A process is *dirty* if it has state, and
+ * *clean* otherwise. Its *company* is the set of nodes that were with it in every ring since its view was installed. Dirty processes
+ * with the same view and company form a *part*. At most one part continues, clean processes join it, and all other dirty processes are
+ * evicted and must restart. If no part can be chosen safely, the group blocks and reports why. A *lineage* is a sequence of views that
+ * continue one state, numbered by *generation*.
  *
- * Every node of the ring takes part in the exchange, with a process in the group or without one: only so does some node of
- * every quorum remember every view that there was.
+ * Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
+ * administrator's choice of part), `Enters`, `Leaves` and `App` (application data). The signals are declared in
+ * `groups/view-filter-messages`.
  *
- * What differs from the first design, since exploring or thinking found a way around it:
- * - Two dirty nodes of one view are alike if the same nodes came along with them through all rings since, and not if their
- * previous rings are the same: after an exchange that ended undecided, strangers too have a previous ring in common
+ * A normal run:
+ *
+ * 1. A ring is installed, or a process enters or leaves. The filter enters `Exchanging`.
+ * 2. Once it knows whether the ring is quorate, each node multicasts `State`. The report carries that result, so all members decide at
+ * the same point of the total order.
+ * 3. With all reports delivered, each node computes `outcome` (in the part `groups/view-filter-decision`). It enters `Blocked`, or
+ * stores the next view in `memory`, multicasts `Ready` and enters `Installing`.
+ * 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Stable`.
+ *
+ * Invariants. `groups/properties` states VS1 to VS9: in short, views have one origin, and their members receive the same messages.
+ * `Views3`, `Views4` and `Pair` (groups/models/view-filter) check them with atomic exchanges, `Late2` and `Late3`
+ * (groups/models/view-filter-delayed) with interrupted ones, and `Viewed2` (groups/models/views) with votequorum.
+ *
+ * Design notes:
+ *
+ * - Nodes without a process take part in the exchange too, so that every quorum has a node that remembers the latest view.
+ * - Parts are distinguished by company, not by previous ring: after an undecided exchange, different parts share a previous ring
  * (mutant LastRingIsEnough).
- * - All members of a ring write a view down (`memory`) before the first of them installs it (InstallsAtOnce), and a lone
- * dirty part that somebody remembers to be behind does not go on (NoMemory): a stale node that meets only restarted ones
- * would otherwise give out a generation twice, or go back to a state that the others have left.
- * - A report waits for quorum and carries its verdict, so that all members decide at one place of the ring's order.
- * - A lineage is named by the stamp of its first view, not by its creator, who may begin twice in one incarnation. A part
- * that is named although behind begins a new one.
+ * - All members store a view before any installs it (InstallsAtOnce), and a sole part does not continue if a node remembers a later
+ * view (NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
+ * - A lineage is identified by the stamp of its first view, since one creator may start two in one incarnation. A part that is named
+ * although it is behind starts a new lineage.
  *
- * Left out: a random incarnation (it is a count on disk; nothing here is random); the choice by size that dlm_controld
- * has, which is never safe alone; the switch that lets a side without quorum install views; state transfer itself, which
- * begins at the view that says `joined`; quorum that is lost without a new ring or round, which takes effect with the next.
- * A filter is of one group and takes nothing from another one. Pauses: a node that noticed nothing is one that is late.
+ * Not covered: random incarnations (they are a counter on disk), dlm_controld's choice by size (never safe alone), views without
+ * quorum, and state transfer, which starts at the view that lists a process in `joined`. A loss of quorum without a new ring or round
+ * takes effect with the next one. A filter serves one group. A paused node is treated as a slow one.
  */
 
 const file = 'spec/groups/view-filter.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** Why no view is installed. (spec/groups/view-filter.mu:29) */
+/** Why no view is installed. (spec/groups/view-filter.mu:43) */
 export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody'
 
-/** spec/groups/view-filter.mu:40 */
+/** spec/groups/view-filter.mu:54 */
 export type Outcome =
   | Rec & { readonly kind: 'Waits'; readonly reason: Reason }
   | Rec & { readonly kind: 'Goes'; readonly view: View }
 
-/** Why a process that has state is not of the view that is installed. (spec/groups/view-filter.mu:43) */
+/** Why a dirty process is evicted. (spec/groups/view-filter.mu:57) */
 export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
 
-/** Down and up: the ring's multicast. (spec/groups/view-filter.mu:52) */
+/**
+ * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
+ * (spec/groups/view-filter.mu:66)
+ */
 export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage }
 
-/** spec/groups/view-filter.mu:53 */
+/** spec/groups/view-filter.mu:67 */
 export type Heard = Rec & { readonly kind: 'Heard'; readonly message: GroupMessage; readonly from: NodeId }
 
 /**
- * Up, in one order with what is heard: who of the old ring came along to this one, and who its members are.
- * (spec/groups/view-filter.mu:55)
+ * From the ring, in order with deliveries: the transitional configuration, and then the regular one.
+ * (spec/groups/view-filter.mu:69)
  */
 export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/view-filter.mu:56 */
+/** spec/groups/view-filter.mu:70 */
 export type RingInstalled = Rec & {
   readonly kind: 'RingInstalled'
   readonly ring: Ring
@@ -118,36 +135,36 @@ export type RingInstalled = Rec & {
 }
 
 /**
- * Up: the verdict of quorum on a ring. Its order against the ring's other events is nobody's promise.
- * (spec/groups/view-filter.mu:58)
+ * From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
+ * (spec/groups/view-filter.mu:72)
  */
 export type Quorum = Rec & { readonly kind: 'Quorum'; readonly ring: Ring; readonly quorate: boolean }
 
-/** From the process: send this to the group. (spec/groups/view-filter.mu:61) */
+/** From the process: send this to the group. (spec/groups/view-filter.mu:75) */
 export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string }
 
 /**
- * From the process: leave the group; come with the state of this view; come without any, also after a start anew.
- * (spec/groups/view-filter.mu:63)
+ * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
+ * (spec/groups/view-filter.mu:77)
  */
 export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup' }
 
-/** spec/groups/view-filter.mu:64 */
+/** spec/groups/view-filter.mu:78 */
 export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId }
 
-/** spec/groups/view-filter.mu:65 */
+/** spec/groups/view-filter.mu:79 */
 export type Restarted = Rec & { readonly kind: 'Restarted' }
 
-/** To whoever speaks for the process: it is out of the group now. (spec/groups/view-filter.mu:67) */
+/** To the service that represents the process: the process has left the group. (spec/groups/view-filter.mu:81) */
 export type Gone = Rec & { readonly kind: 'Gone' }
 
 /**
- * From the administrator, or from whoever fences: the part with this node goes on.
- * (spec/groups/view-filter.mu:69)
+ * From the administrator or from fencing: the part that contains this node continues.
+ * (spec/groups/view-filter.mu:83)
  */
 export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId }
 
-/** To the process: a message of the view that is installed. (spec/groups/view-filter.mu:72) */
+/** To the process: a message of the view that is installed. (spec/groups/view-filter.mu:86) */
 export type Received = Rec & {
   readonly kind: 'Received'
   readonly view: ViewId
@@ -155,10 +172,10 @@ export type Received = Rec & {
   readonly from: NodeId
 }
 
-/** To the process: these were not sent and will not be. (spec/groups/view-filter.mu:74) */
+/** To the process: these messages were not sent and will not be. (spec/groups/view-filter.mu:88) */
 export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string> }
 
-/** What the process hears of membership, from all sources. (spec/groups/view-filter.mu:77) */
+/** A membership event for the process. (spec/groups/view-filter.mu:91) */
 export type Event =
   | Rec & { readonly kind: 'Nodes'; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'QuorumIs'; readonly quorate: boolean }
@@ -166,16 +183,22 @@ export type Event =
   | Rec & { readonly kind: 'Blocks'; readonly reason: Reason }
   | Rec & { readonly kind: 'Evicts'; readonly view: View; readonly cause: Cause }
 
-/** spec/groups/view-filter.mu:83 */
+/** spec/groups/view-filter.mu:97 */
 export type Position = Rec & { readonly at: Stamp; readonly position: number }
 
-/** To the process: all sources of membership in one order. (spec/groups/view-filter.mu:85) */
+/**
+ * To the process: a membership event, numbered in one order across all sources.
+ * (spec/groups/view-filter.mu:99)
+ */
 export type Published = Rec & { readonly kind: 'Published'; readonly position: Position; readonly event: Event }
 
-/** For logs: the verdict on an exchange, and whom this node takes for foreign. (spec/groups/view-filter.mu:87) */
+/**
+ * For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
+ * (spec/groups/view-filter.mu:101)
+ */
 export type Judged = Rec & { readonly kind: 'Judged'; readonly at: Stamp; readonly foreign: SortedSet<NodeId> }
 
-/** A verdict of quorum, kept until its ring comes. (spec/groups/view-filter.mu:512) */
+/** A quorum result that is held until its ring is installed. (spec/groups/view-filter.mu:525) */
 export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
 
 export const ReasonShape: EnumShape = {
@@ -353,7 +376,10 @@ const Waits$ = maker<Outcome>('kind', 'reason')
 const Goes$ = maker<Outcome>('kind', 'view')
 const ViewId$ = maker<ViewId>('lineage', 'generation')
 
-/** Lineages begin in quorate rings, and of two such rings one is the later. (spec/groups/view-filter.mu:90) */
+/**
+ * Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
+ * (spec/groups/view-filter.mu:104)
+ */
 export function later(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq !== b.lineage.ring.seq
     ? a.lineage.ring.seq > b.lineage.ring.seq
@@ -365,14 +391,13 @@ export type ViewFilterPhase = 'Waiting' | 'Exchanging' | 'Installing' | 'Stable'
 export interface ViewFilterConfig {
   /** Whether this node has a group with views. */
   readonly enabled: boolean
-  /**
-   * Who takes part in the exchange, with a process in the group or without one; without it every node of the ring.
-   */
+  /** The nodes that take part in the exchange, with or without a process. The default is every node of the ring. */
   readonly participants: SortedSet<NodeId> | null
-  /** A process is there from the start of the node on; otherwise it comes when it likes. */
+  /** Whether a process is in the group from the start of the node. Otherwise it joins explicitly. */
   readonly present: boolean
   /**
-   * Never two sides with quorum. Not so with two_node: there a side waits until it hears that the other is fenced.
+   * Whether at most one partition can be quorate. If not, as with two_node, a partition waits until the other is confirmed as
+   * fenced.
    */
   readonly uniqueQuorum: boolean
 }
@@ -384,17 +409,19 @@ export interface ViewFilterState {
   readonly at: Stamp
   readonly members: SortedSet<NodeId>
   readonly verdict: boolean | null
-  /** A verdict of quorum that came before its ring. */
+  /** A quorum result that arrived before its ring. */
   readonly early: Early | null
   readonly standing: Standing
   readonly view: View | null
-  /** Who came along with this node through all rings since its view was installed. */
+  /** The nodes that were with this node in every ring since its view was installed. */
   readonly company: SortedSet<NodeId>
   /** Every ring since the view was installed is known to have been quorate. */
   readonly steady: boolean
-  /** Between transitional and regular configuration: what still comes belongs to the old view, what is sent waits. */
+  /**
+   * True between the transitional and the regular configuration. Deliveries still belong to the old view, and new messages wait.
+   */
   readonly closing: boolean
-  /** What the process sent and this node has not received yet. */
+  /** The process's messages that have not been delivered back to this node yet. */
   readonly pending: List<string>
   readonly position: number
   readonly reports: SortedMap<NodeId, Report>
@@ -402,7 +429,7 @@ export interface ViewFilterState {
   readonly reason: Reason
   readonly next: View | null
   readonly ready: SortedSet<NodeId>
-  /** Should this node be evicted. */
+  /** The cause to report if this node's process is evicted. */
   readonly cause: Cause
   readonly armed: SortedSet<Named>
 }
@@ -512,25 +539,25 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/view-filter.mu:337 */
+/** spec/groups/view-filter.mu:350 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
-  if (!x.asked(48, config.enabled)) return x.refuse(48) // there are no views here
-  state.incarnation = x.wrote(49, int(state.incarnation + 1, '339:20'))
+  if (!x.asked(48, config.enabled)) return x.refuse(48) // this node has no group with views
+  state.incarnation = x.wrote(49, int(state.incarnation + 1, '352:20'))
 }
 
-/** spec/groups/view-filter.mu:342 */
+/** spec/groups/view-filter.mu:355 */
 function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   const { config, self, state } = x
-  if (!x.asked(50, config.enabled)) return x.refuse(50) // there are no views here
+  if (!x.asked(50, config.enabled)) return x.refuse(50) // this node has no group with views
   state.closing = x.wrote(51, true)
   state.company = x.wrote(52, intersect(state.company, union(along, setOf<NodeId>([self]))))
 }
 
-/** spec/groups/view-filter.mu:349 */
+/** spec/groups/view-filter.mu:362 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
-  if (!x.asked(53, config.enabled)) return x.refuse(53) // there are no views here
+  if (!x.asked(53, config.enabled)) return x.refuse(53) // this node has no group with views
   state.steady = x.wrote(54, state.steady && state.verdict === true)
   state.verdict = x.wrote(55, null)
   state.at = x.wrote(56, Stamp$({ ring, round: 0 }))
@@ -538,11 +565,11 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
   state.closing = x.wrote(58, false)
   state.position = x.wrote(59, 0)
   publish(x, Nodes$({ kind: 'Nodes', members: installed }))
-  const told = state.early
+  const result = state.early
   matched: {
-    if (told !== null) {
-      if (x.asked(60, same(told.ring, ring))) {
-        learn(x, told.quorate)
+    if (result !== null) {
+      if (x.asked(60, same(result.ring, ring))) {
+        learn(x, result.quorate)
         break matched
       }
     }
@@ -553,7 +580,7 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
   begin(x)
 }
 
-/** spec/groups/view-filter.mu:365 */
+/** spec/groups/view-filter.mu:378 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
   state.early = x.wrote(61, Early$({ ring, quorate }))
@@ -565,10 +592,10 @@ function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   }
 }
 
-/** spec/groups/view-filter.mu:391 */
+/** spec/groups/view-filter.mu:404 */
 function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   const { self, state } = x
-  if (!x.asked(64, takesPart(x, peer))) return x.refuse(64) // it takes no part
+  if (!x.asked(64, takesPart(x, peer))) return x.refuse(64) // the sender is not a participant
   if (message.kind === 'State') {
     const { report: r } = message
     hearState(x, peer, r)
@@ -592,7 +619,7 @@ function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   }
 }
 
-/** spec/groups/view-filter.mu:463 */
+/** spec/groups/view-filter.mu:476 */
 function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   const { state } = x
   if (x.asked(66, state.standing === 'Evicted' || state.standing === 'Left')) {
@@ -615,7 +642,7 @@ function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   }
 }
 
-/** spec/groups/view-filter.mu:475 */
+/** spec/groups/view-filter.mu:488 */
 function onLeaveGroup(x: ViewFilterWork): void {
   const { state } = x
   // it is not in the group
@@ -624,12 +651,12 @@ function onLeaveGroup(x: ViewFilterWork): void {
 }
 
 /**
- * Who comes with state is dirty, and goes on in nobody's company: what it missed since, nobody knows. What was written down
- * after its view it was not in. (spec/groups/view-filter.mu:482)
+ * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
+ * any view stored after its own. (spec/groups/view-filter.mu:495)
  */
 function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   const { self, state } = x
-  if (!x.asked(70, state.standing === 'Left')) return x.refuse(70) // only who left comes back
+  if (!x.asked(70, state.standing === 'Left')) return x.refuse(70) // only a process that left can rejoin
   state.standing = x.wrote(71, 'Active')
   const v = state.view
   matched: {
@@ -664,10 +691,10 @@ function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:495 */
+/** spec/groups/view-filter.mu:508 */
 function onRestarted(x: ViewFilterWork): void {
   const { state } = x
-  state.incarnation = x.wrote(78, int(state.incarnation + 1, '496:20'))
+  state.incarnation = x.wrote(78, int(state.incarnation + 1, '509:20'))
   state.standing = x.wrote(79, 'Clean')
   state.view = x.wrote(80, null)
   state.company = x.wrote(81, emptySet<NodeId>())
@@ -676,21 +703,21 @@ function onRestarted(x: ViewFilterWork): void {
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:505 */
+/** spec/groups/view-filter.mu:518 */
 function onName(x: ViewFilterWork, { winner: who }: Name): void {
   const { state } = x
   if (!x.asked(83, state.phase === 'Blocked')) return x.refuse(83) // nothing is blocked here
   x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: state.at, winner: who }) }))
 }
 
-/** spec/groups/view-filter.mu:265 */
+/** spec/groups/view-filter.mu:278 */
 function publish(x: ViewFilterWork, event: Event): void {
   const { state } = x
-  state.position = x.wrote(0, int(state.position + 1, '266:17'))
+  state.position = x.wrote(0, int(state.position + 1, '279:17'))
   x.emit(Published$({ kind: 'Published', position: Position$({ at: state.at, position: state.position }), event }))
 }
 
-/** Everything heard so far is about what is over. (spec/groups/view-filter.mu:271) */
+/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:284) */
 function begin(x: ViewFilterWork): void {
   const { state } = x
   x.become(1, 'Exchanging')
@@ -701,10 +728,13 @@ function begin(x: ViewFilterWork): void {
   report(x)
 }
 
-/** Nothing is said of a ring before both sources have told of it. (spec/groups/view-filter.mu:281) */
+/**
+ * Multicasts this node's report, once both the ring and its quorum result are known.
+ * (spec/groups/view-filter.mu:294)
+ */
 function report(x: ViewFilterWork): void {
   const { state } = x
-  if (!x.asked(6, state.verdict !== null)) return // quorum has not told of this ring yet
+  if (!x.asked(6, state.verdict !== null)) return // the ring's quorum is not known yet
   const quorate = state.verdict
   if (quorate !== null) {
     x.emit(Cast$({
@@ -726,10 +756,10 @@ function report(x: ViewFilterWork): void {
   } else {}
 }
 
-/** spec/groups/view-filter.mu:286 */
+/** spec/groups/view-filter.mu:299 */
 function judge(x: ViewFilterWork): void {
   const { self, state } = x
-  if (!x.asked(7, subset(state.members, keysOf(state.reports)))) return // not everybody has reported
+  if (!x.asked(7, subset(state.members, keysOf(state.reports)))) return // some members have not reported
   const it = outcome(x)
   if (it.kind === 'Waits') {
     const { reason: why } = it
@@ -758,7 +788,7 @@ function judge(x: ViewFilterWork): void {
   }
 }
 
-/** spec/groups/view-filter.mu:313 */
+/** spec/groups/view-filter.mu:326 */
 function conclude(x: ViewFilterWork, coming: View): void {
   const { self, state } = x
   x.become(16, 'Stable')
@@ -778,7 +808,7 @@ function conclude(x: ViewFilterWork, coming: View): void {
   }
 }
 
-/** What cannot be sent any more is said so. (spec/groups/view-filter.mu:330) */
+/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:343) */
 function giveUp(x: ViewFilterWork): void {
   const { state } = x
   if (x.asked(24, size(state.pending) !== 0)) {
@@ -787,17 +817,20 @@ function giveUp(x: ViewFilterWork): void {
   state.pending = x.wrote(25, List.of<string>())
 }
 
-/** spec/groups/view-filter.mu:373 */
-function learn(x: ViewFilterWork, told: boolean): void {
+/** spec/groups/view-filter.mu:386 */
+function learn(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
-  const quorate = told && mostTakePart(x)
+  const quorate = ringQuorate && mostTakePart(x)
   state.verdict = x.wrote(26, quorate)
   state.early = x.wrote(27, null)
   state.steady = x.wrote(28, state.steady && quorate)
   publish(x, QuorumIs$({ kind: 'QuorumIs', quorate }))
 }
 
-/** Who was evicted while its leave was on its way stays so. (spec/groups/view-filter.mu:407) */
+/**
+ * Completes this process's leave. A process that was evicted in the meantime stays evicted.
+ * (spec/groups/view-filter.mu:420)
+ */
 function out(x: ViewFilterWork): void {
   const { state } = x
   if (x.asked(29, state.standing !== 'Evicted')) {
@@ -807,19 +840,19 @@ function out(x: ViewFilterWork): void {
   x.emit(Gone$({ kind: 'Gone' }))
 }
 
-/** spec/groups/view-filter.mu:415 */
+/** spec/groups/view-filter.mu:428 */
 function hearState(x: ViewFilterWork, peer: NodeId, r: Report): void {
   const { state } = x
-  if (!x.asked(31, same(r.at, state.at))) return // of an exchange that is over
+  if (!x.asked(31, same(r.at, state.at))) return // the message belongs to another exchange
   if (!x.asked(32, state.phase === 'Exchanging' || state.phase === 'Blocked')) return // decided
   state.reports = x.wrote(33, put(state.reports, peer, r))
   judge(x)
 }
 
-/** spec/groups/view-filter.mu:422 */
+/** spec/groups/view-filter.mu:435 */
 function hearReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   const { state } = x
-  if (!x.asked(34, same(stamp, state.at))) return // of an exchange that is over
+  if (!x.asked(34, same(stamp, state.at))) return // the message belongs to another exchange
   if (!x.asked(35, state.phase === 'Installing')) return // not asked
   state.ready = x.wrote(36, union(state.ready, setOf<NodeId>([peer])))
   if (x.asked(37, subset(state.members, state.ready))) {
@@ -830,11 +863,11 @@ function hearReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   }
 }
 
-/** spec/groups/view-filter.mu:431 */
+/** spec/groups/view-filter.mu:444 */
 function hearName(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
   const { state } = x
-  if (!x.asked(38, same(stamp, state.at) && state.phase === 'Blocked')) return // nothing waits for it
-  // it has no state to go on with
+  if (!x.asked(38, same(stamp, state.at) && state.phase === 'Blocked')) return // no decision is pending
+  // the named node has no state to continue from
   if (!x.asked(
     39,
     given(
@@ -846,16 +879,19 @@ function hearName(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
   judge(x)
 }
 
-/** A process came or went within the ring. (spec/groups/view-filter.mu:443) */
+/**
+ * Starts another exchange on the same ring, because a process entered or left.
+ * (spec/groups/view-filter.mu:456)
+ */
 function again(x: ViewFilterWork): void {
   const { state } = x
   if (!x.asked(41, size(state.members) !== 0)) return // there is no ring yet
-  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '445:28') }))
+  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '458:28') }))
   state.position = x.wrote(43, 0)
   begin(x)
 }
 
-/** spec/groups/view-filter.mu:450 */
+/** spec/groups/view-filter.mu:463 */
 function hearApp(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
   if (!x.asked(44, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
@@ -866,46 +902,49 @@ function hearApp(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): vo
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer }))
 }
 
-/** spec/groups/view-filter.mu:154 */
+/** spec/groups/view-filter.mu:167 */
 function active({ state }: ViewFilterReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Active').map(([n, r]) => n))
 }
 
-/** spec/groups/view-filter.mu:155 */
+/** spec/groups/view-filter.mu:168 */
 function clean({ state }: ViewFilterReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Clean').map(([n, r]) => n))
 }
 
 /**
- * Who has the same state as this one: the same view, and the same way from there.
- * (spec/groups/view-filter.mu:158)
+ * The part of a node: the dirty nodes with the same view and the same company.
+ * (spec/groups/view-filter.mu:171)
  */
 function alike(x: ViewFilterReading, one: NodeId): SortedSet<NodeId> {
   const { state } = x
   return only(
     active(x),
-    n => same(valueAt(state.reports, n, '159:33').view, valueAt(state.reports, one, '159:52').view) &&
-      same(valueAt(state.reports, n, '159:74').company, valueAt(state.reports, one, '159:96').company),
+    n => same(valueAt(state.reports, n, '172:33').view, valueAt(state.reports, one, '172:52').view) &&
+      same(valueAt(state.reports, n, '172:74').company, valueAt(state.reports, one, '172:96').company),
   )
 }
 
-/** The parts that have state, each by its lowest node. (spec/groups/view-filter.mu:161) */
+/** The parts, each represented by its lowest node. (spec/groups/view-filter.mu:174) */
 function parts(x: ViewFilterReading): SortedSet<NodeId> {
-  return only(active(x), n => n === min(alike(x, n), '161:60'))
+  return only(active(x), n => n === min(alike(x, n), '174:60'))
 }
 
-/** Who has state, and not the same as this node. (spec/groups/view-filter.mu:163) */
+/**
+ * The dirty nodes outside this node's part. The set is empty unless this node is dirty.
+ * (spec/groups/view-filter.mu:176)
+ */
 function foreign(x: ViewFilterReading): SortedSet<NodeId> {
   const { self } = x
   return has(active(x), self) ? only(active(x), n => !has(alike(x, self), n)) : emptySet<NodeId>()
 }
 
-/** The latest view that this part had, or was about to have. (spec/groups/view-filter.mu:166) */
+/** The latest view that this part installed or was about to install. (spec/groups/view-filter.mu:179) */
 function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   const { state } = x
   let found: ViewId | null = idOf(x, part)
   for (const n of alike(x, part).items) {
-    const m = valueAt(state.reports, n, '169:10').memory
+    const m = valueAt(state.reports, n, '182:10').memory
     matched: {
       if (m !== null) {
         if (m.included && isNews(m.view, found)) {
@@ -921,20 +960,23 @@ function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   return found
 }
 
-/** spec/groups/view-filter.mu:175 */
+/** spec/groups/view-filter.mu:188 */
 function idOf({ state }: ViewFilterReading, one: NodeId): ViewId | null {
-  const v = valueAt(state.reports, one, '175:39').view
+  const v = valueAt(state.reports, one, '188:39').view
   if (v === null) return null
   return v.id
 }
 
-/** spec/groups/view-filter.mu:179 */
+/** spec/groups/view-filter.mu:192 */
 function isNews(id: ViewId, known: ViewId | null): boolean {
   if (known === null) return true
   return later(id, known)
 }
 
-/** Somebody remembers a view after that: they went on without this part. (spec/groups/view-filter.mu:185) */
+/**
+ * Whether a member remembers a later view than this part's latest, so that the group continued without the part.
+ * (spec/groups/view-filter.mu:198)
+ */
 function behind(x: ViewFilterReading, part: NodeId): boolean {
   const { state } = x
   return valuesOf(state.reports).items.some(
@@ -942,25 +984,25 @@ function behind(x: ViewFilterReading, part: NodeId): boolean {
   )
 }
 
-/** spec/groups/view-filter.mu:192 */
+/** spec/groups/view-filter.mu:205 */
 function steadyParts(x: ViewFilterReading): SortedSet<NodeId> {
   const { state } = x
-  return only(parts(x), n => !behind(x, n) && alike(x, n).items.some(m => valueAt(state.reports, m, '192:100').steady))
+  return only(parts(x), n => !behind(x, n) && alike(x, n).items.some(m => valueAt(state.reports, m, '205:100').steady))
 }
 
-/** The one part that goes on, if there is one: never a matter of size. (spec/groups/view-filter.mu:195) */
+/** The part that continues, if any. The size of a part never decides. (spec/groups/view-filter.mu:208) */
 function winner(x: ViewFilterReading): NodeId | null {
   const { state } = x
   const n = state.named
-  if (n !== null) return has(active(x), n) ? min(alike(x, n), '196:43') : null
+  if (n !== null) return has(active(x), n) ? min(alike(x, n), '209:43') : null
   return size(parts(x)) === 1
     ? first(only(parts(x), n2 => !behind(x, n2)))
     : size(steadyParts(x)) === 1 ? first(steadyParts(x)) : null
 }
 
 /**
- * Of the last view that anybody here knows of, those who are not here. Who is here without state has been reset.
- * (spec/groups/view-filter.mu:204)
+ * The absent members of the latest view that any member remembers. A node that is present without state has been reset.
+ * (spec/groups/view-filter.mu:217)
  */
 function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
   let last2: Memory | null = null as Memory | null
@@ -983,7 +1025,10 @@ function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
   return without(m2.members, keysOf(state.reports))
 }
 
-/** The next: behind all that anybody was in, or was about to be in. (spec/groups/view-filter.mu:222) */
+/**
+ * The next generation of a lineage: one above all that any member has installed or stored.
+ * (spec/groups/view-filter.mu:235)
+ */
 function generation({ state }: ViewFilterReading, lineage: Stamp): number {
   let most: number = 0
   for (const r of valuesOf(state.reports).items) {
@@ -1012,10 +1057,10 @@ function generation({ state }: ViewFilterReading, lineage: Stamp): number {
       }
     }
   }
-  return int(most + 1, '228:12')
+  return int(most + 1, '241:12')
 }
 
-/** spec/groups/view-filter.mu:231 */
+/** spec/groups/view-filter.mu:244 */
 function outcome(x: ViewFilterReading): Outcome {
   const { config, state } = x
   if (valuesOf(state.reports).items.some(r => !r.quorate)) {
@@ -1036,12 +1081,12 @@ function outcome(x: ViewFilterReading): Outcome {
 }
 
 /**
- * Who is named although behind begins a new lineage: its next generation may be somebody else's.
- * (spec/groups/view-filter.mu:243)
+ * The next view of the winning part. A named part that is behind starts a new lineage, since its next generation may be taken.
+ * (spec/groups/view-filter.mu:256)
  */
 function goesOn(x: ViewFilterReading, part: NodeId): Outcome {
   const { state } = x
-  const old = valueAt(state.reports, part, '243:42').view
+  const old = valueAt(state.reports, part, '256:42').view
   if (old === null) return Waits$({ kind: 'Waits', reason: 'Nobody' })
   return Goes$({
     kind: 'Goes',
@@ -1049,15 +1094,15 @@ function goesOn(x: ViewFilterReading, part: NodeId): Outcome {
   })
 }
 
-/** spec/groups/view-filter.mu:248 */
+/** spec/groups/view-filter.mu:261 */
 function whyNot(x: ViewFilterReading): Cause {
   const { self, state } = x
   return state.named !== null
     ? 'WasNotNamed'
-    : has(active(x), self) && behind(x, min(alike(x, self), '250:41')) ? 'WasBehind' : 'WasNotSteady'
+    : has(active(x), self) && behind(x, min(alike(x, self), '263:41')) ? 'WasBehind' : 'WasNotSteady'
 }
 
-/** spec/groups/view-filter.mu:253 */
+/** spec/groups/view-filter.mu:266 */
 function viewOf(
   x: ViewFilterReading,
   lineage: Stamp,
@@ -1079,8 +1124,8 @@ function viewOf(
 }
 
 /**
- * Any two quorums must have a node in common that remembers: of those who take part it takes the most.
- * (spec/groups/view-filter.mu:382)
+ * Any two quorums must share a node that stores views, so a majority of the participants is required too.
+ * (spec/groups/view-filter.mu:395)
  */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
@@ -1088,7 +1133,7 @@ function mostTakePart({ config, state }: ViewFilterReading): boolean {
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/groups/view-filter.mu:386 */
+/** spec/groups/view-filter.mu:399 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
@@ -1117,90 +1162,90 @@ const settings: Settings<ViewFilterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 266, column: 5, text: 'position := position + 1', field: 'position' },
-  /* 1 */ { kind: 'assign', file, line: 272, column: 5, text: 'become Exchanging', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 273, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'named := None', field: 'named' },
-  /* 4 */ { kind: 'assign', file, line: 275, column: 5, text: 'next := None', field: 'next' },
-  /* 5 */ { kind: 'assign', file, line: 276, column: 5, text: 'ready := {}', field: 'ready' },
-  /* 6 */ { kind: 'when', file, line: 282, column: 10, text: 'verdict is Some(quorate)', reason: 'quorum has not told of this ring yet' },
-  /* 7 */ { kind: 'when', file, line: 287, column: 10, text: 'members subset keys(reports)', reason: 'not everybody has reported' },
-  /* 8 */ { kind: 'if', file, line: 291, column: 12, text: 'phase != Blocked or why != reason' },
-  /* 9 */ { kind: 'assign', file, line: 292, column: 9, text: 'become Blocked', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 293, column: 9, text: 'reason := why', field: 'reason' },
-  /* 11 */ { kind: 'assign', file, line: 296, column: 9, text: 'cause := whyNot()', field: 'cause' },
-  /* 12 */ { kind: 'assign', file, line: 297, column: 9, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 298, column: 9, text: 'next := Some(coming)', field: 'next' },
-  /* 14 */ { kind: 'assign', file, line: 299, column: 9, text: 'ready := {}', field: 'ready' },
-  /* 15 */ { kind: 'assign', file, line: 300, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
-  /* 16 */ { kind: 'assign', file, line: 314, column: 5, text: 'become Stable', field: 'phase' },
-  /* 17 */ { kind: 'if', file, line: 315, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
-  /* 18 */ { kind: 'assign', file, line: 316, column: 7, text: 'view := Some(coming)', field: 'view' },
-  /* 19 */ { kind: 'assign', file, line: 317, column: 7, text: 'standing := Active', field: 'standing' },
-  /* 20 */ { kind: 'assign', file, line: 318, column: 7, text: 'company := members', field: 'company' },
-  /* 21 */ { kind: 'assign', file, line: 319, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
-  /* 22 */ { kind: 'if', file, line: 322, column: 15, text: 'standing == Active' },
-  /* 23 */ { kind: 'assign', file, line: 323, column: 7, text: 'standing := Evicted', field: 'standing' },
-  /* 24 */ { kind: 'if', file, line: 331, column: 8, text: 'pending != []' },
-  /* 25 */ { kind: 'assign', file, line: 332, column: 5, text: 'pending := []', field: 'pending' },
-  /* 26 */ { kind: 'assign', file, line: 375, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
-  /* 27 */ { kind: 'assign', file, line: 376, column: 5, text: 'early := None', field: 'early' },
-  /* 28 */ { kind: 'assign', file, line: 377, column: 5, text: 'steady := steady and quorate', field: 'steady' },
-  /* 29 */ { kind: 'if', file, line: 408, column: 8, text: 'standing != Evicted' },
-  /* 30 */ { kind: 'assign', file, line: 409, column: 7, text: 'standing := Left', field: 'standing' },
-  /* 31 */ { kind: 'when', file, line: 416, column: 10, text: 'r.at == at', reason: 'of an exchange that is over' },
-  /* 32 */ { kind: 'when', file, line: 417, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
-  /* 33 */ { kind: 'assign', file, line: 418, column: 5, text: 'reports[peer] := r', field: 'reports' },
-  /* 34 */ { kind: 'when', file, line: 423, column: 10, text: 'stamp == at', reason: 'of an exchange that is over' },
-  /* 35 */ { kind: 'when', file, line: 424, column: 10, text: 'phase == Installing', reason: 'not asked' },
-  /* 36 */ { kind: 'assign', file, line: 425, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
-  /* 37 */ { kind: 'if', file, line: 426, column: 8, text: 'members subset ready' },
-  /* 38 */ { kind: 'when', file, line: 432, column: 10, text: 'stamp == at and phase == Blocked', reason: 'nothing waits for it' },
-  /* 39 */ { kind: 'when', file, line: 433, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'it has no state to go on with' },
-  /* 40 */ { kind: 'assign', file, line: 438, column: 5, text: 'named := Some(who)', field: 'named' },
-  /* 41 */ { kind: 'when', file, line: 444, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 42 */ { kind: 'assign', file, line: 445, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
-  /* 43 */ { kind: 'assign', file, line: 446, column: 5, text: 'position := 0', field: 'position' },
-  /* 44 */ { kind: 'when', file, line: 451, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
-  /* 45 */ { kind: 'when', file, line: 452, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
-  /* 46 */ { kind: 'if', file, line: 457, column: 8, text: 'peer == self' },
-  /* 47 */ { kind: 'assign', file, line: 457, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 338, column: 10, text: 'config.enabled', reason: 'there are no views here' },
-  /* 49 */ { kind: 'assign', file, line: 339, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 50 */ { kind: 'when', file, line: 343, column: 10, text: 'config.enabled', reason: 'there are no views here' },
-  /* 51 */ { kind: 'assign', file, line: 344, column: 5, text: 'closing := true', field: 'closing' },
-  /* 52 */ { kind: 'assign', file, line: 346, column: 5, text: 'company := company & (along + { self })', field: 'company' },
-  /* 53 */ { kind: 'when', file, line: 350, column: 10, text: 'config.enabled', reason: 'there are no views here' },
-  /* 54 */ { kind: 'assign', file, line: 351, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
-  /* 55 */ { kind: 'assign', file, line: 352, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 56 */ { kind: 'assign', file, line: 353, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
-  /* 57 */ { kind: 'assign', file, line: 354, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
-  /* 58 */ { kind: 'assign', file, line: 358, column: 5, text: 'closing := false', field: 'closing' },
-  /* 59 */ { kind: 'assign', file, line: 359, column: 5, text: 'position := 0', field: 'position' },
-  /* 60 */ { kind: 'where', file, line: 361, column: 32, text: 'told.ring == ring' },
-  /* 61 */ { kind: 'assign', file, line: 366, column: 5, text: 'early := Some(Early(ring: ring, quorate: quorate))', field: 'early' },
-  /* 62 */ { kind: 'when', file, line: 367, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
-  /* 63 */ { kind: 'if', file, line: 370, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
-  /* 64 */ { kind: 'when', file, line: 392, column: 10, text: 'takesPart(peer)', reason: 'it takes no part' },
-  /* 65 */ { kind: 'if', file, line: 399, column: 12, text: 'peer == self and which == incarnation' },
-  /* 66 */ { kind: 'if', file, line: 464, column: 8, text: 'standing == Evicted or standing == Left' },
-  /* 67 */ { kind: 'assign', file, line: 467, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
-  /* 68 */ { kind: 'where', file, line: 469, column: 23, text: 'phase == Stable and not closing' },
-  /* 69 */ { kind: 'when', file, line: 476, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
-  /* 70 */ { kind: 'when', file, line: 483, column: 10, text: 'standing == Left', reason: 'only who left comes back' },
-  /* 71 */ { kind: 'assign', file, line: 484, column: 5, text: 'standing := Active', field: 'standing' },
-  /* 72 */ { kind: 'where', file, line: 486, column: 21, text: 'v.id == id' },
-  /* 73 */ { kind: 'assign', file, line: 487, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
-  /* 74 */ { kind: 'where', file, line: 489, column: 30, text: 'later(m.view, id)' },
-  /* 75 */ { kind: 'assign', file, line: 489, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
-  /* 76 */ { kind: 'assign', file, line: 490, column: 5, text: 'company := { self }', field: 'company' },
-  /* 77 */ { kind: 'assign', file, line: 491, column: 5, text: 'steady := false', field: 'steady' },
-  /* 78 */ { kind: 'assign', file, line: 496, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 79 */ { kind: 'assign', file, line: 497, column: 5, text: 'standing := Clean', field: 'standing' },
-  /* 80 */ { kind: 'assign', file, line: 498, column: 5, text: 'view := None', field: 'view' },
-  /* 81 */ { kind: 'assign', file, line: 499, column: 5, text: 'company := {}', field: 'company' },
-  /* 82 */ { kind: 'assign', file, line: 500, column: 5, text: 'steady := false', field: 'steady' },
-  /* 83 */ { kind: 'when', file, line: 506, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
+  /* 0 */ { kind: 'assign', file, line: 279, column: 5, text: 'position := position + 1', field: 'position' },
+  /* 1 */ { kind: 'assign', file, line: 285, column: 5, text: 'become Exchanging', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 286, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 3 */ { kind: 'assign', file, line: 287, column: 5, text: 'named := None', field: 'named' },
+  /* 4 */ { kind: 'assign', file, line: 288, column: 5, text: 'next := None', field: 'next' },
+  /* 5 */ { kind: 'assign', file, line: 289, column: 5, text: 'ready := {}', field: 'ready' },
+  /* 6 */ { kind: 'when', file, line: 295, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 7 */ { kind: 'when', file, line: 300, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
+  /* 8 */ { kind: 'if', file, line: 304, column: 12, text: 'phase != Blocked or why != reason' },
+  /* 9 */ { kind: 'assign', file, line: 305, column: 9, text: 'become Blocked', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 306, column: 9, text: 'reason := why', field: 'reason' },
+  /* 11 */ { kind: 'assign', file, line: 309, column: 9, text: 'cause := whyNot()', field: 'cause' },
+  /* 12 */ { kind: 'assign', file, line: 310, column: 9, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 311, column: 9, text: 'next := Some(coming)', field: 'next' },
+  /* 14 */ { kind: 'assign', file, line: 312, column: 9, text: 'ready := {}', field: 'ready' },
+  /* 15 */ { kind: 'assign', file, line: 313, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
+  /* 16 */ { kind: 'assign', file, line: 327, column: 5, text: 'become Stable', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 328, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
+  /* 18 */ { kind: 'assign', file, line: 329, column: 7, text: 'view := Some(coming)', field: 'view' },
+  /* 19 */ { kind: 'assign', file, line: 330, column: 7, text: 'standing := Active', field: 'standing' },
+  /* 20 */ { kind: 'assign', file, line: 331, column: 7, text: 'company := members', field: 'company' },
+  /* 21 */ { kind: 'assign', file, line: 332, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
+  /* 22 */ { kind: 'if', file, line: 335, column: 15, text: 'standing == Active' },
+  /* 23 */ { kind: 'assign', file, line: 336, column: 7, text: 'standing := Evicted', field: 'standing' },
+  /* 24 */ { kind: 'if', file, line: 344, column: 8, text: 'pending != []' },
+  /* 25 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending := []', field: 'pending' },
+  /* 26 */ { kind: 'assign', file, line: 388, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
+  /* 27 */ { kind: 'assign', file, line: 389, column: 5, text: 'early := None', field: 'early' },
+  /* 28 */ { kind: 'assign', file, line: 390, column: 5, text: 'steady := steady and quorate', field: 'steady' },
+  /* 29 */ { kind: 'if', file, line: 421, column: 8, text: 'standing != Evicted' },
+  /* 30 */ { kind: 'assign', file, line: 422, column: 7, text: 'standing := Left', field: 'standing' },
+  /* 31 */ { kind: 'when', file, line: 429, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
+  /* 32 */ { kind: 'when', file, line: 430, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
+  /* 33 */ { kind: 'assign', file, line: 431, column: 5, text: 'reports[peer] := r', field: 'reports' },
+  /* 34 */ { kind: 'when', file, line: 436, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
+  /* 35 */ { kind: 'when', file, line: 437, column: 10, text: 'phase == Installing', reason: 'not asked' },
+  /* 36 */ { kind: 'assign', file, line: 438, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
+  /* 37 */ { kind: 'if', file, line: 439, column: 8, text: 'members subset ready' },
+  /* 38 */ { kind: 'when', file, line: 445, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
+  /* 39 */ { kind: 'when', file, line: 446, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
+  /* 40 */ { kind: 'assign', file, line: 451, column: 5, text: 'named := Some(who)', field: 'named' },
+  /* 41 */ { kind: 'when', file, line: 457, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 42 */ { kind: 'assign', file, line: 458, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
+  /* 43 */ { kind: 'assign', file, line: 459, column: 5, text: 'position := 0', field: 'position' },
+  /* 44 */ { kind: 'when', file, line: 464, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
+  /* 45 */ { kind: 'when', file, line: 465, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
+  /* 46 */ { kind: 'if', file, line: 470, column: 8, text: 'peer == self' },
+  /* 47 */ { kind: 'assign', file, line: 470, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
+  /* 48 */ { kind: 'when', file, line: 351, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 49 */ { kind: 'assign', file, line: 352, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 50 */ { kind: 'when', file, line: 356, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 51 */ { kind: 'assign', file, line: 357, column: 5, text: 'closing := true', field: 'closing' },
+  /* 52 */ { kind: 'assign', file, line: 359, column: 5, text: 'company := company & (along + { self })', field: 'company' },
+  /* 53 */ { kind: 'when', file, line: 363, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 54 */ { kind: 'assign', file, line: 364, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
+  /* 55 */ { kind: 'assign', file, line: 365, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 56 */ { kind: 'assign', file, line: 366, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
+  /* 57 */ { kind: 'assign', file, line: 367, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
+  /* 58 */ { kind: 'assign', file, line: 371, column: 5, text: 'closing := false', field: 'closing' },
+  /* 59 */ { kind: 'assign', file, line: 372, column: 5, text: 'position := 0', field: 'position' },
+  /* 60 */ { kind: 'where', file, line: 374, column: 34, text: 'result.ring == ring' },
+  /* 61 */ { kind: 'assign', file, line: 379, column: 5, text: 'early := Some(Early(ring: ring, quorate: quorate))', field: 'early' },
+  /* 62 */ { kind: 'when', file, line: 380, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
+  /* 63 */ { kind: 'if', file, line: 383, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
+  /* 64 */ { kind: 'when', file, line: 405, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 65 */ { kind: 'if', file, line: 412, column: 12, text: 'peer == self and which == incarnation' },
+  /* 66 */ { kind: 'if', file, line: 477, column: 8, text: 'standing == Evicted or standing == Left' },
+  /* 67 */ { kind: 'assign', file, line: 480, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
+  /* 68 */ { kind: 'where', file, line: 482, column: 23, text: 'phase == Stable and not closing' },
+  /* 69 */ { kind: 'when', file, line: 489, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
+  /* 70 */ { kind: 'when', file, line: 496, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
+  /* 71 */ { kind: 'assign', file, line: 497, column: 5, text: 'standing := Active', field: 'standing' },
+  /* 72 */ { kind: 'where', file, line: 499, column: 21, text: 'v.id == id' },
+  /* 73 */ { kind: 'assign', file, line: 500, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
+  /* 74 */ { kind: 'where', file, line: 502, column: 30, text: 'later(m.view, id)' },
+  /* 75 */ { kind: 'assign', file, line: 502, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
+  /* 76 */ { kind: 'assign', file, line: 503, column: 5, text: 'company := { self }', field: 'company' },
+  /* 77 */ { kind: 'assign', file, line: 504, column: 5, text: 'steady := false', field: 'steady' },
+  /* 78 */ { kind: 'assign', file, line: 509, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 79 */ { kind: 'assign', file, line: 510, column: 5, text: 'standing := Clean', field: 'standing' },
+  /* 80 */ { kind: 'assign', file, line: 511, column: 5, text: 'view := None', field: 'view' },
+  /* 81 */ { kind: 'assign', file, line: 512, column: 5, text: 'company := {}', field: 'company' },
+  /* 82 */ { kind: 'assign', file, line: 513, column: 5, text: 'steady := false', field: 'steady' },
+  /* 83 */ { kind: 'when', file, line: 519, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {
@@ -1240,7 +1285,7 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
   draft: (before, write) => produce<ViewFilterState, Open<ViewFilterState>>(before, write),
 }
 
-/** spec/groups/view-filter.mu:95 */
+/** spec/groups/view-filter.mu:109 */
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   hears: CameAlong | RingInstalled | Quorum | Heard | ToGroup | LeaveGroup | Returns | Restarted | Name,
   emits: Published | Cast | Judged | Dropped | Gone | Received,
@@ -1249,7 +1294,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: '40f064407936c07a1becf1c9093534d334463bcb7dfdf82a0675a5355a3b4bcc',
+  hash: '12213c73819a123c29d6c530e9ec35711e322f361135760c177f26dfb1513cce',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

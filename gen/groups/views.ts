@@ -72,18 +72,24 @@ import {
 import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum.ts'
 
 /**
- * A group with views on a corosync node: between the filter of spec/groups/view-filter, the ring, votequorum, and the process of the
- * group on this node, which is a client of the node. A node has one such group, and one process in it.
+ * The service for a group with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
+ * to the local process, which is a client of the node. A node has one such group, with one process in it.
  *
- * What the filters say to each other rides in the ring's one order, behind the synchronisation of services, as what process
- * groups say does. On the wire it is a multicast to a closed process group of that name, in which nobody is a member:
- * corosync carries it in its order and hands it to none of its clients.
+ * Messages. The filters' messages travel as `FilterMcast` in the ring's total order, after the synchronisation of services. On the
+ * wire this is a multicast to a closed process group without members, so corosync orders it and delivers it to no client. Clients use
+ * the `View…` signals below.
+ *
+ * In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
+ * `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
+ *
+ * `Viewed2` and the models derived from it (groups/models/views) check the invariants of groups/properties. `Viewed2Says` also checks
+ * that flow control counts exactly the pending messages (`owed`).
  */
 
 const file = 'spec/groups/views.mu'
 const { int, sum } = partialOps(file)
 
-/** What becomes of a request; the names are those of cs_error_t. (spec/groups/views.mu:14) */
+/** The result of a request. The names are those of cs_error_t. (spec/groups/views.mu:20) */
 export type ViewResult =
   | 'Ok'
   | 'TryAgain'
@@ -95,8 +101,8 @@ export type ViewResult =
   | 'NotSupported'
 
 /**
- * From a client, a number that whoever runs the node gives out: its process wants to be in the group; without state, or with
- * that of a view. (spec/groups/views.mu:20)
+ * From a client, which the host identifies by a number: join the group, without state or with the state of `view`.
+ * (spec/groups/views.mu:25)
  */
 export type ViewJoin = Rec & {
   readonly kind: 'ViewJoin'
@@ -105,10 +111,10 @@ export type ViewJoin = Rec & {
   readonly view: ViewId | null
 }
 
-/** spec/groups/views.mu:21 */
+/** spec/groups/views.mu:26 */
 export type ViewLeave = Rec & { readonly kind: 'ViewLeave'; readonly client: number }
 
-/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:23) */
+/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:28) */
 export type ViewSend = Rec & {
   readonly kind: 'ViewSend'
   readonly client: number
@@ -116,15 +122,15 @@ export type ViewSend = Rec & {
   readonly size: number
 }
 
-/** The client is gone, without a word or with one. (spec/groups/views.mu:25) */
+/** The client has finalised or disconnected. (spec/groups/views.mu:30) */
 export type ViewFinalize = Rec & { readonly kind: 'ViewFinalize'; readonly client: number }
 
-/** To a client: what becomes of its last request. (spec/groups/views.mu:28) */
+/** To a client: the result of its last request. (spec/groups/views.mu:33) */
 export type ViewAnswer = Rec & { readonly kind: 'ViewAnswer'; readonly client: number; readonly result: ViewResult }
 
 /**
- * To the client whose process is in the group: what happens to its membership, a message of the view, and how many of its
- * messages, all that it had not got back, were not sent and will not be. (spec/groups/views.mu:31)
+ * To the client in the group: a membership event, a message of the view, and the number of its undelivered messages that were dropped.
+ * (spec/groups/views.mu:35)
  */
 export type ViewEvent = Rec & {
   readonly kind: 'ViewEvent'
@@ -133,7 +139,7 @@ export type ViewEvent = Rec & {
   readonly event: Event
 }
 
-/** spec/groups/views.mu:32 */
+/** spec/groups/views.mu:36 */
 export type ViewDeliver = Rec & {
   readonly kind: 'ViewDeliver'
   readonly client: number
@@ -142,16 +148,19 @@ export type ViewDeliver = Rec & {
   readonly node: NodeId
 }
 
-/** spec/groups/views.mu:33 */
+/** spec/groups/views.mu:37 */
 export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
 
-/** It is out of the group, as it wished. (spec/groups/views.mu:35) */
+/** To a client: its leave is complete. (spec/groups/views.mu:39) */
 export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
 
-/** The process of the group on this node. `Going`: its leave is on its way. (spec/groups/views.mu:38) */
+/**
+ * The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted.
+ * (spec/groups/views.mu:42)
+ */
 export type Presence = 'Present' | 'Going' | 'Outcast'
 
-/** spec/groups/views.mu:39 */
+/** spec/groups/views.mu:43 */
 export type Process = Rec & { readonly client: number; readonly presence: Presence }
 
 export const ViewResultShape: EnumShape = {
@@ -280,30 +289,30 @@ const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 const LeaveGroup$ = maker<LeaveGroup>('kind')
 
 /**
- * The largest message. What is larger is sent in parts: a node keeps them until they are back, and sends them again in the
- * next view.
+ * The size of the largest message. Clients split larger data, because a node retains each message until it is delivered back, and
+ * resends it in the next view.
  */
 export const largest: number = 65536
 
-/** What a message takes beside its body, in bytes. */
+/** The size of a message's headers, in bytes. */
 export const overhead: number = 200
 
 export interface ViewsConfig {
   /** The name of the group; without one this node has none. */
   readonly group: string | null
-  /** How many bytes of its process a node has under way, or keeps for the next view, before it has to try again. */
+  /** The number of bytes that may be in flight or retained for the next view before the process gets `TryAgain`. */
   readonly underWay: number
 }
 
 export interface ViewsState {
   readonly ours: Process | null
-  /** The last process with state had to go, and nobody has started anew since. */
+  /** The last process with state was evicted, and no clean process has joined since. */
   readonly evicted: boolean
   /** The sizes of its messages that have not come back yet, overhead included. */
   readonly owed: List<number>
   readonly ring: Ring | null
   readonly synchronised: boolean
-  /** What waits for the end of the synchronisation. */
+  /** The messages that wait for the end of the synchronisation. */
   readonly held: List<GroupMessage>
   readonly armed: SortedSet<Named>
 }
@@ -359,7 +368,7 @@ function react(name: string): Reaction<ViewsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/views.mu:68 */
+/** spec/groups/views.mu:72 */
 function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): void {
   const { state } = x
   const result = admission(x, client, group, known)
@@ -374,7 +383,7 @@ function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): voi
   }
 }
 
-/** spec/groups/views.mu:101 */
+/** spec/groups/views.mu:105 */
 function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const { state } = x
   const one = state.ours
@@ -393,7 +402,7 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   }
 }
 
-/** spec/groups/views.mu:110 */
+/** spec/groups/views.mu:114 */
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
   if (!x.asked(7, state.ours !== null)) return x.refuse(7) // its process is not in the group
@@ -405,7 +414,7 @@ function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   } else {}
 }
 
-/** spec/groups/views.mu:126 */
+/** spec/groups/views.mu:130 */
 function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
   const { state } = x
   const one = state.ours
@@ -414,8 +423,8 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
       if (x.asked(9, one.client === client && one.presence === 'Present')) {
         const result = capacity(x, bytes)
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
-        if (!x.asked(10, result === 'Ok')) return x.refuse(10) // there is no room for it
-        state.owed = x.wrote(11, append(state.owed, int(bytes + overhead, '132:30')))
+        if (!x.asked(10, result === 'Ok')) return x.refuse(10) // the message is too large, or the send queue is full
+        state.owed = x.wrote(11, append(state.owed, int(bytes + overhead, '136:30')))
         x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
         break matched
       }
@@ -427,7 +436,7 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-/** spec/groups/views.mu:146 */
+/** spec/groups/views.mu:150 */
 function onPublished(x: ViewsWork, { position, event }: Published): void {
   const { state } = x
   if (!x.asked(12, state.ours !== null)) return x.refuse(12) // nobody is in the group here
@@ -445,7 +454,7 @@ function onPublished(x: ViewsWork, { position, event }: Published): void {
   } else {}
 }
 
-/** spec/groups/views.mu:157 */
+/** spec/groups/views.mu:161 */
 function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received): void {
   const { self, state } = x
   if (x.asked(16, from2 === self)) {
@@ -458,7 +467,7 @@ function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received):
   } else {}
 }
 
-/** spec/groups/views.mu:162 */
+/** spec/groups/views.mu:166 */
 function onDropped(x: ViewsWork, { bodies }: Dropped): void {
   const { state } = x
   state.owed = x.wrote(19, List.of<number>())
@@ -469,22 +478,22 @@ function onDropped(x: ViewsWork, { bodies }: Dropped): void {
   } else {}
 }
 
-/** spec/groups/views.mu:167 */
+/** spec/groups/views.mu:171 */
 function onGone(x: ViewsWork): void {
   const { state } = x
-  if (!x.asked(21, state.ours !== null)) return x.refuse(21) // another one is there already
+  if (!x.asked(21, state.ours !== null)) return x.refuse(21) // no leave is pending
   const one = state.ours
   if (one !== null) {
-    if (!x.asked(22, one.presence === 'Going')) return x.refuse(22) // another one is there already
+    if (!x.asked(22, one.presence === 'Going')) return x.refuse(22) // no leave is pending
     state.ours = x.wrote(23, null)
     x.emit(ViewLeft$({ kind: 'ViewLeft', client: one.client }))
   } else {}
 }
 
-/** spec/groups/views.mu:175 */
+/** spec/groups/views.mu:179 */
 function onCast(x: ViewsWork, { message }: Cast): void {
   const { config, state } = x
-  if (!x.asked(24, config.group !== null)) return x.refuse(24) // there are no views here
+  if (!x.asked(24, config.group !== null)) return x.refuse(24) // this node has no group with views
   const group = config.group
   if (group !== null) {
     if (x.asked(25, state.synchronised)) {
@@ -495,7 +504,7 @@ function onCast(x: ViewsWork, { message }: Cast): void {
   } else {}
 }
 
-/** spec/groups/views.mu:183 */
+/** spec/groups/views.mu:187 */
 function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   const { config } = x
   if (!x.asked(27, payload.kind === 'FilterMcast')) return x.refuse(27) // of another service
@@ -507,28 +516,28 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
 }
 
 /**
- * Handed on from here, so that the filter hears them in their order among messages.
- * (spec/groups/views.mu:188)
+ * This machine forwards configuration changes, so that the filter receives them in order with the messages.
+ * (spec/groups/views.mu:192)
  */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   const { config } = x
-  if (!x.asked(29, config.group !== null)) return x.refuse(29) // there are no views here
+  if (!x.asked(29, config.group !== null)) return x.refuse(29) // this node has no group with views
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
 }
 
-/** spec/groups/views.mu:192 */
+/** spec/groups/views.mu:196 */
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   const { config, state } = x
-  if (!x.asked(30, config.group !== null)) return x.refuse(30) // there are no views here
+  if (!x.asked(30, config.group !== null)) return x.refuse(30) // this node has no group with views
   state.ring = x.wrote(31, installed)
   state.synchronised = x.wrote(32, false)
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
-/** spec/groups/views.mu:198 */
+/** spec/groups/views.mu:202 */
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   const { config, state } = x
-  // there are no views here, or the ring is an earlier one
+  // views are disabled, or the ring is an earlier one
   if (!x.asked(33, config.group !== null && same(state.ring, done2))) return x.refuse(33)
   state.synchronised = x.wrote(34, true)
   for (const message of state.held.items) {
@@ -540,10 +549,10 @@ function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   state.held = x.wrote(35, List.of<GroupMessage>())
 }
 
-/** spec/groups/views.mu:207 */
+/** spec/groups/views.mu:211 */
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
-  if (!x.asked(36, config.group !== null)) return x.refuse(36) // there are no views here
+  if (!x.asked(36, config.group !== null)) return x.refuse(36) // this node has no group with views
   if (!x.asked(37, state.ring !== null)) return x.refuse(37) // there is no ring yet
   const now = state.ring
   if (now !== null) {
@@ -551,7 +560,10 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   } else {}
 }
 
-/** Of who was evicted the others know that it is not there. (spec/groups/views.mu:116) */
+/**
+ * An evicted process leaves without a message, because the other nodes have already excluded it.
+ * (spec/groups/views.mu:120)
+ */
 function go(x: ViewsWork, one: Process): void {
   const { state } = x
   if (x.asked(0, one.presence === 'Outcast')) {
@@ -563,7 +575,7 @@ function go(x: ViewsWork, one: Process): void {
   }
 }
 
-/** spec/groups/views.mu:82 */
+/** spec/groups/views.mu:86 */
 function admission(x: ViewsReading, client: number, group: string, known: ViewId | null): ViewResult {
   const { config, state } = x
   if (config.group === null) {
@@ -590,8 +602,8 @@ function admission(x: ViewsReading, client: number, group: string, known: ViewId
 }
 
 /**
- * Who was evicted starts anew, or not at all. Nobody has been in a view of a ring that is still to come.
- * (spec/groups/views.mu:96)
+ * Checks a join with state. After an eviction only a clean process may join, and the view cannot belong to a future ring.
+ * (spec/groups/views.mu:100)
  */
 function claim({ state }: ViewsReading, view: ViewId): ViewResult {
   const now = state.ring
@@ -599,12 +611,12 @@ function claim({ state }: ViewsReading, view: ViewId): ViewResult {
   return state.evicted ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
 }
 
-/** spec/groups/views.mu:139 */
+/** spec/groups/views.mu:143 */
 function capacity({ config, state }: ViewsReading, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
     : size(state.owed) !== 0 &&
-        int(int(sum(state.owed, '141:28') + bytes, '141:28') + overhead, '141:28') > config.underWay
+        int(int(sum(state.owed, '145:28') + bytes, '145:28') + overhead, '145:28') > config.underWay
         ? 'TryAgain'
         : 'Ok'
 }
@@ -622,44 +634,44 @@ const settings: Settings<ViewsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 117, column: 8, text: 'one.presence == Outcast' },
-  /* 1 */ { kind: 'assign', file, line: 118, column: 7, text: 'ours := None', field: 'ours' },
-  /* 2 */ { kind: 'assign', file, line: 121, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
-  /* 3 */ { kind: 'when', file, line: 71, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 4 */ { kind: 'assign', file, line: 72, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
-  /* 5 */ { kind: 'assign', file, line: 75, column: 9, text: 'evicted := false', field: 'evicted' },
-  /* 6 */ { kind: 'where', file, line: 103, column: 23, text: 'one.client == client and one.presence != Going' },
-  /* 7 */ { kind: 'when', file, line: 111, column: 10, text: 'ours is Some(one) and one.client == client and one.presence != Going', reason: 'its process is not in the group' },
-  /* 8 */ { kind: 'when', file, line: 111, column: 32, text: 'one.client == client and one.presence != Going', reason: 'its process is not in the group' },
-  /* 9 */ { kind: 'where', file, line: 128, column: 23, text: 'one.client == client and one.presence == Present' },
-  /* 10 */ { kind: 'when', file, line: 131, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
-  /* 11 */ { kind: 'assign', file, line: 132, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
-  /* 12 */ { kind: 'when', file, line: 147, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 13 */ { kind: 'assign', file, line: 150, column: 9, text: 'evicted := true', field: 'evicted' },
-  /* 14 */ { kind: 'if', file, line: 151, column: 12, text: 'one.presence == Present' },
-  /* 15 */ { kind: 'assign', file, line: 151, column: 38, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
-  /* 16 */ { kind: 'if', file, line: 158, column: 8, text: 'from == self' },
-  /* 17 */ { kind: 'assign', file, line: 158, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
-  /* 18 */ { kind: 'when', file, line: 159, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 19 */ { kind: 'assign', file, line: 163, column: 5, text: 'owed := []', field: 'owed' },
-  /* 20 */ { kind: 'when', file, line: 164, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 21 */ { kind: 'when', file, line: 168, column: 10, text: 'ours is Some(one) and one.presence == Going', reason: 'another one is there already' },
-  /* 22 */ { kind: 'when', file, line: 168, column: 32, text: 'one.presence == Going', reason: 'another one is there already' },
-  /* 23 */ { kind: 'assign', file, line: 169, column: 5, text: 'ours := None', field: 'ours' },
-  /* 24 */ { kind: 'when', file, line: 176, column: 10, text: 'config.group is Some(group)', reason: 'there are no views here' },
-  /* 25 */ { kind: 'if', file, line: 177, column: 8, text: 'synchronised' },
-  /* 26 */ { kind: 'assign', file, line: 180, column: 7, text: 'held := append(held, message)', field: 'held' },
-  /* 27 */ { kind: 'when', file, line: 184, column: 10, text: 'payload is FilterMcast(group, message) and config.group == Some(group)', reason: 'of another service' },
-  /* 28 */ { kind: 'when', file, line: 184, column: 53, text: 'config.group == Some(group)', reason: 'of another service' },
-  /* 29 */ { kind: 'when', file, line: 189, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
-  /* 30 */ { kind: 'when', file, line: 193, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
-  /* 31 */ { kind: 'assign', file, line: 194, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 32 */ { kind: 'assign', file, line: 195, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 33 */ { kind: 'when', file, line: 199, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'there are no views here, or the ring is an earlier one' },
-  /* 34 */ { kind: 'assign', file, line: 200, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 35 */ { kind: 'assign', file, line: 204, column: 5, text: 'held := []', field: 'held' },
-  /* 36 */ { kind: 'when', file, line: 208, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
-  /* 37 */ { kind: 'when', file, line: 209, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
+  /* 0 */ { kind: 'if', file, line: 121, column: 8, text: 'one.presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 122, column: 7, text: 'ours := None', field: 'ours' },
+  /* 2 */ { kind: 'assign', file, line: 125, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
+  /* 3 */ { kind: 'when', file, line: 75, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 4 */ { kind: 'assign', file, line: 76, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
+  /* 5 */ { kind: 'assign', file, line: 79, column: 9, text: 'evicted := false', field: 'evicted' },
+  /* 6 */ { kind: 'where', file, line: 107, column: 23, text: 'one.client == client and one.presence != Going' },
+  /* 7 */ { kind: 'when', file, line: 115, column: 10, text: 'ours is Some(one) and one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 8 */ { kind: 'when', file, line: 115, column: 32, text: 'one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 9 */ { kind: 'where', file, line: 132, column: 23, text: 'one.client == client and one.presence == Present' },
+  /* 10 */ { kind: 'when', file, line: 135, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 11 */ { kind: 'assign', file, line: 136, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
+  /* 12 */ { kind: 'when', file, line: 151, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 13 */ { kind: 'assign', file, line: 154, column: 9, text: 'evicted := true', field: 'evicted' },
+  /* 14 */ { kind: 'if', file, line: 155, column: 12, text: 'one.presence == Present' },
+  /* 15 */ { kind: 'assign', file, line: 155, column: 38, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
+  /* 16 */ { kind: 'if', file, line: 162, column: 8, text: 'from == self' },
+  /* 17 */ { kind: 'assign', file, line: 162, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
+  /* 18 */ { kind: 'when', file, line: 163, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 19 */ { kind: 'assign', file, line: 167, column: 5, text: 'owed := []', field: 'owed' },
+  /* 20 */ { kind: 'when', file, line: 168, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 21 */ { kind: 'when', file, line: 172, column: 10, text: 'ours is Some(one) and one.presence == Going', reason: 'no leave is pending' },
+  /* 22 */ { kind: 'when', file, line: 172, column: 32, text: 'one.presence == Going', reason: 'no leave is pending' },
+  /* 23 */ { kind: 'assign', file, line: 173, column: 5, text: 'ours := None', field: 'ours' },
+  /* 24 */ { kind: 'when', file, line: 180, column: 10, text: 'config.group is Some(group)', reason: 'this node has no group with views' },
+  /* 25 */ { kind: 'if', file, line: 181, column: 8, text: 'synchronised' },
+  /* 26 */ { kind: 'assign', file, line: 184, column: 7, text: 'held := append(held, message)', field: 'held' },
+  /* 27 */ { kind: 'when', file, line: 188, column: 10, text: 'payload is FilterMcast(group, message) and config.group == Some(group)', reason: 'of another service' },
+  /* 28 */ { kind: 'when', file, line: 188, column: 53, text: 'config.group == Some(group)', reason: 'of another service' },
+  /* 29 */ { kind: 'when', file, line: 193, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
+  /* 30 */ { kind: 'when', file, line: 197, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
+  /* 31 */ { kind: 'assign', file, line: 198, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 32 */ { kind: 'assign', file, line: 199, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 33 */ { kind: 'when', file, line: 203, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
+  /* 34 */ { kind: 'assign', file, line: 204, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 35 */ { kind: 'assign', file, line: 208, column: 5, text: 'held := []', field: 'held' },
+  /* 36 */ { kind: 'when', file, line: 212, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
+  /* 37 */ { kind: 'when', file, line: 213, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
 ]
 
 const rules: Rules<ViewsConfig, ViewsState> = {
@@ -676,7 +688,7 @@ const rules: Rules<ViewsConfig, ViewsState> = {
   draft: (before, write) => produce<ViewsState, Open<ViewsState>>(before, write),
 }
 
-/** spec/groups/views.mu:47 */
+/** spec/groups/views.mu:51 */
 export const Views: Machine<ViewsConfig, ViewsState, {
   hears: ViewJoin
     | ViewLeave
@@ -711,7 +723,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'groups/views',
-  hash: 'f6b0df71f8aa519639fe28b98b6f9f7b37bb8ade8cb8029a2f5e98c27e1aa5be',
+  hash: '961ca69207975d9429ed65313ceac35edac78d046f61ccda83c0a4606be13826',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -39,7 +39,7 @@ export type ResourceEntry = Rec & {
 
 /**
  * One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
- * unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `latest` marks the last_failure
+ * unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `isLastFailure` marks the last_failure
  * entry. `source` and `target` are the nodes of a migration. (spec/policy/cib.mu:27)
  */
 export type Outcome = Rec & {
@@ -182,7 +182,7 @@ export type Ticket = Rec & {
 }
 
 /**
- * `Places` is a location, `Together` a colocation and `Needs` a ticket constraint. For `Unowned`, see unowned.mu.
+ * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu).
  * (spec/policy/cib.mu:105)
  */
 export type Constraint =

@@ -51,26 +51,41 @@ import { optionsOf } from '../policy/unpack/options.ts'
 import { withContainers, withResource } from '../policy/unpack/resources.ts'
 
 /**
- * The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage takes
- * the working set (`Work`, in state.mu) and returns an updated one. The stages run in this order, which affects the result:
- * 1. `found` unpacks options, nodes and resources (options.mu, hosts.mu, resources.mu, replicas.mu).
- * 2. `withHistory` unpacks operation history (history.mu, outcomes.mu, migrations.mu, failures.mu, remedies.mu, remotes.mu).
- * 3. `withConstraints` applies node health, constraints, shutdown locks and stickiness (health.mu, locations.mu,
- * colocations.mu, orders.mu, tickets.mu, unowned.mu, locks.mu).
- * 4. `withLimits` applies migration-threshold and exclusive resource discovery (this file).
- * 5. `withInner` adds implicit constraints (inner.mu, containers.mu, unfencing.mu).
- * 6. `withChanges` handles changed resource definitions (changes.mu).
- * 7. `assigned` assigns resources to nodes and chooses roles (assign.mu, together.mu, ranking.mu, room.mu, placing.mu,
- * promotion.mu).
- * 8. `withProbes` schedules probes (probes.mu); `withoutOldFailures` clears fail counts of removed resources (changes.mu).
- * 9. `planned` schedules the actions of each resource (plan.mu, moves.mu, recurring.mu).
- * 10. `withContact` orders actions around Pacemaker Remote connections (contact.mu).
- * 11. `withFencing` schedules fencing and node shutdowns (fencing.mu).
- * 12. `tied` expands orderings into relations between actions (ties.mu); `withoutBlindStarts` adds some for probes (caution.mu).
- * 13. `settled` propagates action flags along the relations to a fixed point (settle.mu, bonds.mu, flags.mu, effects.mu).
- * 14. `withCautions` adds the other probe orderings (caution.mu); `withoutDeadlocks` breaks migration cycles (synapses.mu).
- * 15. `withNotices` schedules clone notifications (notices.mu); `withMaintenance` updates remote nodes' state (contact.mu).
- * 16. `graphOrder` and `synapse` select the actions of the graph and their inputs (synapses.mu).
+ * The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage updates
+ * the `SchedulerState` (state.mu). The order of the stages affects the result. Titles in quotes are sections of Pacemaker Explained.
+ *
+ * Unpacking (unpack/)
+ * 1. `unpackConfiguration` reads "Cluster Options", the "Node State" of each node, and the resources with their meta-attributes.
+ * 2. `unpackHistory` derives roles, active nodes and failures from "Resource History", and applies on-fail and failure-timeout.
+ *
+ * Constraints (constraints/)
+ * 3. `applyConstraints` applies node-health-strategy, the location, colocation, ordering and ticket constraints, shutdown-lock and
+ * resource-stickiness.
+ * 4. `applyThresholdsAndDiscovery` (in this file) bans nodes by migration-threshold and resource-discovery=exclusive.
+ * 5. `addImplicitConstraints` orders each stop before its start, and orders and colocates the parts of "Collective Resources".
+ * 6. `handleDefinitionChanges` (actions/changes.mu) reloads or restarts changed resources, and applies stop-orphan-actions.
+ *
+ * Assignment (assign/)
+ * 7. `assignResources` chooses nodes by score, colocation and placement-strategy, and chooses the instances to promote.
+ *
+ * Actions (actions/)
+ * 8. `scheduleProbes` probes resources where their state is unknown (enable-startup-probes, resource-discovery).
+ * 9. `clearOrphanFailCounts` clears the fail counts of resources that are no longer configured (stop-orphan-resources).
+ * 10. `scheduleActions` schedules the stops, starts, role changes, migrations (allow-migrate) and recurring monitors.
+ * 11. `orderRemoteActions` orders the actions on Pacemaker Remote nodes relative to the start and stop of their connections.
+ * 12. `scheduleFencingAndShutdowns` fences unclean nodes before their resources are recovered ("Fencing"), and shuts nodes down
+ * after their resources have stopped.
+ *
+ * The graph (graph/)
+ * 13. `expandOrderings` turns the orderings between resources into relations between particular actions.
+ * 14. `blockUnprobedInstances` keeps an active clone from starting further instances while one of its probes is unrunnable.
+ * 15. `collectProbeOrderings` finds the actions that must wait for a probe, because the probe may find its resource active.
+ * 16. `propagateActionFlags` makes mandatory orderings restart or block their dependents (`kind`, `symmetrical`, `interleave`).
+ * 17. `addProbeOrderings` adds the orderings of stage 15 for the actions that have turned out to be needed.
+ * 18. `breakMigrationCycles` drops the utilization orderings that would deadlock two resources that swap nodes.
+ * 19. `scheduleNotifications` (actions/notifications.mu) implements the clone option `notify`.
+ * 20. `scheduleMaintenanceUpdate` (actions/remote-orderings.mu) records changes in the maintenance state of remote and guest nodes.
+ * 21. `graphOrder` and `synapse` select the actions of the graph and their inputs, as `crm_simulate --save-graph` shows them.
  */
 
 const file = 'spec/policy/scheduler.mu'
@@ -78,11 +93,11 @@ const { itemAt } = partialOps(file)
 
 /**
  * An action of the graph, with the `inputs` that must complete before it. `missing` are inputs that are not in the graph, so the
- * action can never run. (spec/policy/scheduler.mu:54)
+ * action can never run. (spec/policy/scheduler.mu:69)
  */
 export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
 
-/** The scheduler's result: the final working set and the transition graph. (spec/policy/scheduler.mu:56) */
+/** The scheduler's result: the final state and the transition graph. (spec/policy/scheduler.mu:71) */
 export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
 
 export const SynapseShape: RecordShape = {
@@ -133,7 +148,10 @@ const Work$ = maker<Work_>(
   'shifts',
 )
 
-/** spec/policy/scheduler.mu:58 */
+/**
+ * Computes the transition for a CIB. The comment at the head of this file describes each stage.
+ * (spec/policy/scheduler.mu:74)
+ */
 export function schedule(cib: Cib): Transition {
   let work: Work_ = found(cib)
   work = withHistory(work)
@@ -158,9 +176,9 @@ export function schedule(cib: Cib): Transition {
   return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
 }
 
-/** spec/policy/scheduler.mu:82 */
+/** The synapse of an action of the graph. (spec/policy/scheduler.mu:99) */
 export function synapse(work: Work_, a: number): Synapse {
-  const all = size(itemAt(work.before, a, '83:16')) === 0
+  const all = size(itemAt(work.before, a, '100:16')) === 0
     ? nothing
     : new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
   if (all.items.every(b => kept(work, b))) {
@@ -174,8 +192,8 @@ export function synapse(work: Work_, a: number): Synapse {
 }
 
 /**
- * Builds the initial working set from the options, nodes and resources, before any operation history is read.
- * (spec/policy/scheduler.mu:93)
+ * Builds the initial state from the options, nodes and resources, before any operation history is read.
+ * (spec/policy/scheduler.mu:110)
  */
 export function found(cib: Cib): Work_ {
   const options = optionsOf(cib)
@@ -185,7 +203,7 @@ export function found(cib: Cib): Work_ {
     hosts: hostsOf(cib, options),
     resources: List.of<Resource>(),
     entries: mapOf<string, number>(
-      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '119:16').name, e] as const),
+      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '136:16').name, e] as const),
     ),
     namesakes: new List<List<number>>(cib.resources.items.map(() => nothing)),
     top: List.of<number>(),
@@ -209,19 +227,19 @@ export function found(cib: Cib): Work_ {
     shifts: List.of<Shift>(),
   })
   for (const e2 of indices(cib.resources).items) {
-    if (itemAt(cib.resources, e2, '123:8').parent === null) {
+    if (itemAt(cib.resources, e2, '140:8').parent === null) {
       work = withResource(work, e2, null, null, false)
     }
   }
   work = alter(work, {
-    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '125:40').priority)])),
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '142:40').priority)])),
   })
   return withContainers(work)
 }
 
 /**
  * Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
- * (spec/policy/scheduler.mu:130)
+ * (spec/policy/scheduler.mu:147)
  */
 export function withConstraints(work: Work_): Work_ {
   let work2: Work_ = work
@@ -287,24 +305,27 @@ export function withConstraints(work: Work_): Work_ {
                           it => it !== null ? withTicket(work2, alter(c._1, { resource: it })) : work2,
                         )
   }
-  work2 = withStickiness(withLocations(withLocks(withUnowned(work2))))
+  work2 = withUnowned(work2)
+  work2 = withLocks(work2)
+  work2 = withLocations(work2)
+  work2 = withStickiness(work2)
   return work2
 }
 
 /**
  * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
- * but only if history records an instance under the bare name. (spec/policy/scheduler.mu:175)
+ * but only if history records an instance under the bare name. (spec/policy/scheduler.mu:195)
  */
 export function named(work: Work_, e: number): number | null {
   const all = new List<number>(
-    itemAt(work.namesakes, e, '176:25').items.filter(r => itemAt(work.resources, r, '176:49').entry === e),
+    itemAt(work.namesakes, e, '196:25').items.filter(r => itemAt(work.resources, r, '196:49').entry === e),
   )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '177:44').number === null)))
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '197:44').number === null)))
   if (r2 !== null) return r2
   const r4 = first(
     new List<number>(
       all.items.filter(
-        r5 => itemAt(work.resources, r5, '179:47').renamed && itemAt(work.resources, r5, '179:77').alias === null
+        r5 => itemAt(work.resources, r5, '199:47').renamed && itemAt(work.resources, r5, '199:77').alias === null
       ),
     ),
   )
@@ -314,33 +335,33 @@ export function named(work: Work_, e: number): number | null {
 
 /**
  * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
- * is also banned from every node that is not marked exclusive for it. (spec/policy/scheduler.mu:188)
+ * is also banned from every node that is not marked exclusive for it. (spec/policy/scheduler.mu:208)
  */
 export function withLimits(work: Work_): Work_ {
   let work2: Work_ = work
   const failingNodes = new List<number>(
-    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '189:60').failures) !== 0),
+    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '209:60').failures) !== 0),
   )
   let discovery: SortedMap<number, Discovery> | null = null as SortedMap<number, Discovery> | null
   let isMarked: List<boolean> = List.of<boolean>()
   for (const r of indices(work2.resources).items) {
-    const resource = itemAt(work2.resources, r, '194:20')
+    const resource = itemAt(work2.resources, r, '214:20')
     for (const h2 of failingNodes.items) {
       if (size(resource.members) === 0 && isTired(work2, r, h2) && latest(work2, r, 'ClearFailures', h2) === null) {
         const banned: number = resource.unique ? r : topOf(work2, r)
         work2 = prefer(work2, banned, h2, negate(infinity), 'it failed there too often')
       }
     }
-    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '201:30').exclusive) {
+    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '221:30').exclusive) {
       if (!same(discovery, resource.discovery)) {
         discovery = resource.discovery
         isMarked = new List<boolean>(indices(work2.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
       }
-      const scores = itemAt(work2.resources, r, '206:20').scores
+      const scores = itemAt(work2.resources, r, '226:20').scores
       const limited = new List<number | null>(
         indices(scores).items.map(
-          h4 => itemAt(isMarked, h4, '207:25') || itemAt(scores, h4, '207:40') === null
-            ? itemAt(scores, h4, '207:63')
+          h4 => itemAt(isMarked, h4, '227:25') || itemAt(scores, h4, '227:40') === null
+            ? itemAt(scores, h4, '227:63')
             : negate(infinity)
         ),
       )

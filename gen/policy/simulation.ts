@@ -42,9 +42,9 @@ export const CueShape: RecordShape = {
  * transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
  * (spec/policy/simulation.mu:11)
  */
-export function rehearsed(cues: List<Cue>): List<number> {
-  let over: List<boolean> = new List<boolean>(cues.items.map(() => false))
-  let waiting: List<number> = indices(cues)
+export function rehearsed(actions: List<Cue>): List<number> {
+  let completed: List<boolean> = new List<boolean>(actions.items.map(() => false))
+  let waiting: List<number> = indices(actions)
   let order: List<number> = List.of<number>()
   let aborted: boolean = false as boolean
   let before2: number = -1
@@ -52,16 +52,18 @@ export function rehearsed(cues: List<Cue>): List<number> {
     round(turn, 1000000, '17:3')
     before2 = size(order)
     for (const i of waiting.items) {
-      const cue = itemAt(cues, i, '20:17')
-      const urgent = cue.priority >= infinity
-      if ((urgent || cue.pseudo || !aborted) &&
-        cue.inputs.items.every(j => itemAt(over, j, '22:76') && (urgent || !itemAt(cues, j, '22:103').fails))) {
-        over = replaceAt(over, i, true, '23:9')
+      const action = itemAt(actions, i, '20:20')
+      const urgent = action.priority >= infinity
+      if ((urgent || action.pseudo || !aborted) &&
+        action.inputs.items.every(
+          j => itemAt(completed, j, '22:82') && (urgent || !itemAt(actions, j, '22:114').fails)
+        )) {
+        completed = replaceAt(completed, i, true, '23:9')
         order = append(order, i)
-        aborted = aborted || cue.fails
+        aborted = aborted || action.fails
       }
     }
-    waiting = new List<number>(waiting.items.filter(i2 => !itemAt(over, i2, '28:46')))
+    waiting = new List<number>(waiting.items.filter(i2 => !itemAt(completed, i2, '28:46')))
   }
   return order
 }

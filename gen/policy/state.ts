@@ -18,25 +18,28 @@ import {
 import { type Value, ValueShape } from '../policy/values.ts'
 
 /**
- * The scheduler's working set (`Work`) and the types in it. Nodes, resources, actions and colocations are referred to by their
- * index in its lists. By convention `h` is a node, `r` and `s` are resources, `m` is a member, and `a` and `b` are actions.
- * Several names differ from Pacemaker's: a `Host` is a node, a `Spot` a location constraint, a `Pull` a colocation, a `Tie` an
- * ordering relation between two actions, a `Bond` one of its flags, and an event a pseudo-action.
+ * The scheduler's state (`SchedulerState`) and the types in it. Nodes, resources, actions and colocations are referred to by their
+ * index in its lists. By convention `h` is a node (a host), `r` and `s` are resources, `m` is a member, and `a` and `b` are
+ * actions. Where Pacemaker says "then" for the second action of an ordering, fields and variables say `next`, because "then" is a
+ * keyword.
  */
 
 const file = 'spec/policy/state.mu'
 const { itemAt, max, nested, round } = partialOps(file)
 
-/** The values of no-quorum-policy: ignore, freeze, stop (`Halt`), demote and fence. (spec/policy/state.mu:20) */
+/**
+ * The values of no-quorum-policy: ignore, freeze, stop (`StopResources`), demote and fence.
+ * (spec/policy/state.mu:20)
+ */
 export type Policy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
 
 /**
- * The values of placement-strategy: default (`ByScore`), utilization (`ByRoom`), balanced and minimal.
+ * The values of placement-strategy: default (`ByScore`), utilization (`ByUtilization`), balanced and minimal.
  * (spec/policy/state.mu:23)
  */
 export type Placement = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
 
-/** The cluster options; options.mu maps each to its name in the CIB. (spec/policy/state.mu:26) */
+/** The cluster options; unpack/options.mu maps each to its name in the CIB. (spec/policy/state.mu:26) */
 export type Options = Rec & {
   readonly quorate: boolean
   readonly policy: Policy
@@ -60,12 +63,12 @@ export type Options = Rec & {
 }
 
 /**
- * The kind of a node: a cluster node (`Member`), a remote node, or a guest node, which includes bundle nodes.
+ * The kind of a node: a cluster node (`ClusterMember`), a remote node, or a guest node, which includes bundle nodes.
  * (spec/policy/state.mu:55)
  */
 export type Reach = 'Member' | 'Remote' | 'Guest'
 
-/** A node and its state. (spec/policy/state.mu:61) */
+/** A node and its state. (spec/policy/state.mu:62) */
 export type Host = Rec & {
   readonly name: string
   readonly reach: Reach
@@ -91,12 +94,12 @@ export type Host = Rec & {
   readonly free: SortedMap<string, number>
 }
 
-/** The values of resource-discovery. (spec/policy/state.mu:100) */
+/** The values of resource-discovery. (spec/policy/state.mu:101) */
 export type Discovery = 'Always' | 'Never' | 'Exclusive'
 
 /**
  * A primitive, group, clone or bundle. Each instance of a clone is a resource of its own, with an instance `number`.
- * (spec/policy/state.mu:103)
+ * (spec/policy/state.mu:104)
  */
 export type Resource = Rec & {
   readonly name: string
@@ -160,7 +163,7 @@ export type Resource = Rec & {
 
 /**
  * One replica of a bundle: its container, IP address, connection resource, the instance inside it, and its bundle node.
- * (spec/policy/state.mu:191)
+ * (spec/policy/state.mu:192)
  */
 export type Replica = Rec & {
   readonly container: number
@@ -170,18 +173,18 @@ export type Replica = Rec & {
   readonly host: number | null
 }
 
-/** spec/policy/state.mu:193 */
+/** spec/policy/state.mu:194 */
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
 /**
  * The `requires` meta-attribute: the precondition for starting or promoting a resource.
- * (spec/policy/state.mu:195)
+ * (spec/policy/state.mu:196)
  */
 export type Need = 'Nothing' | 'Quorum' | 'Fencing'
 
 /**
  * The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
- * completion. (spec/policy/state.mu:199)
+ * completion. (spec/policy/state.mu:200)
  */
 export type Task =
   | 'Monitor'
@@ -210,10 +213,10 @@ export type Task =
   | 'Maintained'
 
 /**
- * An operation key, which identifies an action of a resource or node. For a notification, `about` is the notified task and
- * `moment` is pre, post, confirmed-pre or confirmed-post. `moment` also holds the constraint or set ID for `Enough` and
- * `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
- * (spec/policy/state.mu:232)
+ * An operation key, which identifies an action of a resource or node. For a notification, `notifiedTask` is the notified task and
+ * `qualifier` is pre, post, confirmed-pre or confirmed-post. `qualifier` also holds the constraint or set ID for
+ * `CloneMinRunnable` and `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
+ * (spec/policy/state.mu:233)
  */
 export type Key = Rec & {
   readonly task: Task
@@ -222,12 +225,12 @@ export type Key = Rec & {
   readonly moment: string
 }
 
-/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:235) */
+/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:236) */
 export type Event = Rec & { readonly host: number | null; readonly key: Key }
 
 /**
  * An action that may become part of the graph. It is required unless `optional` is set.
- * (spec/policy/state.mu:238)
+ * (spec/policy/state.mu:239)
  */
 export type Action = Rec & {
   readonly resource: number | null
@@ -250,8 +253,9 @@ export type Action = Rec & {
 }
 
 /**
- * A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). bonds.mu and settle.mu
- * apply the flags, and synapses.mu reads them to choose inputs. (spec/policy/state.mu:267)
+ * A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). graph/ordering-flags.mu
+ * and graph/propagation.mu apply the flags, and graph/synapses.mu reads them to choose inputs.
+ * (spec/policy/state.mu:268)
  */
 export type Bond =
   | 'After'
@@ -278,22 +282,25 @@ export type Bond =
 
 /**
  * An ordering relation between two actions, with its flags. A relation without flags is disabled.
- * (spec/policy/state.mu:312)
+ * (spec/policy/state.mu:313)
  */
 export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
 
 /**
- * One end of an ordering: a particular action (`Done`), or all actions of a resource that have a key (`Any`).
- * (spec/policy/state.mu:315)
+ * One end of an ordering: a particular action (`OneAction`), or all actions of a resource that have a key (`ByKey`).
+ * (spec/policy/state.mu:316)
  */
 export type End =
   | Rec & { readonly kind: 'Done'; readonly action: number }
   | Rec & { readonly kind: 'Any'; readonly resource: number; readonly key: Key }
 
-/** An ordering that ties.mu expands into `Tie`s once all actions exist. (spec/policy/state.mu:317) */
+/**
+ * An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist.
+ * (spec/policy/state.mu:318)
+ */
 export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
 
-/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:320) */
+/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:321) */
 export type Spot = Rec & {
   readonly name: string
   readonly resource: number
@@ -305,7 +312,7 @@ export type Spot = Rec & {
 /**
  * A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
  * colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
- * (spec/policy/state.mu:324)
+ * (spec/policy/state.mu:325)
  */
 export type Pull = Rec & {
   readonly name: string
@@ -321,14 +328,14 @@ export type Pull = Rec & {
 
 /**
  * The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
- * (spec/policy/state.mu:337)
+ * (spec/policy/state.mu:338)
  */
 export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
 
-/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:339) */
+/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:340) */
 export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
 
-/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:342) */
+/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:343) */
 export type Reason = Rec & {
   readonly resource: number
   readonly host: number
@@ -336,7 +343,7 @@ export type Reason = Rec & {
   readonly because: string
 }
 
-/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:345) */
+/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:346) */
 export type Shift =
   | Rec & { readonly kind: 'OnOne'; readonly reason: Reason }
   | Rec & {
@@ -347,7 +354,10 @@ export type Shift =
     readonly because: string
   }
 
-/** The working set that passes through all stages. (spec/policy/state.mu:348) */
+/**
+ * The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
+ * (spec/policy/state.mu:349)
+ */
 export type Work_ = Rec & {
   readonly cib: Cib
   readonly options: Options
@@ -821,45 +831,45 @@ export const promoted: number = 4
 export const nothing: List<number> = List.of<number>()
 
 /**
- * Whether a node is a full cluster node, in the corosync membership. A satellite (see hosts.mu) is a `Member` that is not in it.
- * (spec/policy/state.mu:58)
+ * Whether a node is a full cluster node, in the corosync membership. A satellite (see unpack/nodes.mu) is a `ClusterMember` that
+ * is not in it. (spec/policy/state.mu:59)
  */
-export function isOnRing(host: Host): boolean {
-  return host.reach === 'Member' && !has(host.attributes, '#satellite')
+export function isOnRing(node: Host): boolean {
+  return node.reach === 'Member' && !has(node.attributes, '#satellite')
 }
 
-/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:387) */
+/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:388) */
 export function allNamed(work: Work_, name2: string): List<number> {
   const e = get(work.entries, name2)
-  if (e !== null) return itemAt(work.namesakes, e, '388:14')
+  if (e !== null) return itemAt(work.namesakes, e, '389:14')
   return List.of<number>()
 }
 
 /**
  * The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
- * (spec/policy/state.mu:393)
+ * (spec/policy/state.mu:394)
  */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '395:9').parent !==
-    itemAt(work.resources, at2, '395:38').bundle; turn++) {
-    round(turn, 10, '395:3')
-    at2 = itemAt(work.resources, at2, '396:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '396:9').parent !==
+    itemAt(work.resources, at2, '396:38').bundle; turn++) {
+    round(turn, 10, '396:3')
+    at2 = itemAt(work.resources, at2, '397:11').parent ?? at2
   }
   return at2
 }
 
-/** Whether a node can run resources. (spec/policy/state.mu:402) */
+/** Whether a node can run resources. (spec/policy/state.mu:403) */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
  * The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
- * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:406)
+ * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:407)
  */
 export function current(work: Work_, r: number): number | null {
-  const resource = itemAt(work.resources, r, '407:18')
+  const resource = itemAt(work.resources, r, '408:18')
   const m = resource.migration
   if (m !== null) {
     if (includes(resource.active, m.source)) {
@@ -873,7 +883,7 @@ export function current(work: Work_, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '412:58').online && !itemAt(work.hosts, h2, '412:87').unclean
+          h2 => itemAt(work.hosts, h2, '413:58').online && !itemAt(work.hosts, h2, '413:87').unclean
         ),
       ),
     )
@@ -884,46 +894,46 @@ export function current(work: Work_, r: number): number | null {
 
 /**
  * The current role of a primitive, or the highest role among the members of a group or clone.
- * (spec/policy/state.mu:420)
+ * (spec/policy/state.mu:421)
  */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '421:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '422:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '422:11').members) === 0
-            ? itemAt(work.resources, r, '422:48').role
+        : size(itemAt(work.resources, r, '423:11').members) === 0
+            ? itemAt(work.resources, r, '423:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '423:38').members.items.map(m => roleOf(work, m))),
-                '423:8',
+                new List<number>(itemAt(work.resources, r, '424:38').members.items.map(m => roleOf(work, m))),
+                '424:8',
               )
     },
-    '420:1',
+    '421:1',
   )
 }
 
-/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:426) */
+/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:427) */
 export function nextOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '427:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '428:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '428:11').members) === 0
-            ? itemAt(work.resources, r, '428:48').next
+        : size(itemAt(work.resources, r, '429:11').members) === 0
+            ? itemAt(work.resources, r, '429:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '429:38').members.items.map(m => nextOf(work, m))),
-                '429:8',
+                new List<number>(itemAt(work.resources, r, '430:38').members.items.map(m => nextOf(work, m))),
+                '430:8',
               )
     },
-    '426:1',
+    '427:1',
   )
 }
 
-/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:432) */
+/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:433) */
 export function placesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '433:18')
+      const resource = itemAt(work.resources, r, '434:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -939,15 +949,15 @@ export function placesOf(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '432:1',
+    '433:1',
   )
 }
 
-/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:450) */
+/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:451) */
 export function placeOf(work: Work_, r: number): number | null {
-  if (size(itemAt(work.resources, r, '451:6').members) === 0) {
-    return itemAt(work.resources, r, '451:47').place
+  if (size(itemAt(work.resources, r, '452:6').members) === 0) {
+    return itemAt(work.resources, r, '452:47').place
   }
   const all = placesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '453:38') : null
+  return size(all) === 1 ? itemAt(all, 0, '454:38') : null
 }

@@ -180,16 +180,16 @@ export const nobody: About = About$({
 })
 
 /** spec/policy/values.mu:31 */
-export function holds(rule: Rule, about: About): boolean {
+export function holds(rule: Rule, context: About): boolean {
   return nested(
     () => {
       if (rule.kind === 'All') {
         const { parts } = rule
-        return parts.items.every(p => holds(p, about))
+        return parts.items.every(p => holds(p, context))
       }
       if (rule.kind === 'Any') {
         const { parts: parts2 } = rule
-        return parts2.items.some(p2 => holds(p2, about))
+        return parts2.items.some(p2 => holds(p2, context))
       }
       if (rule.kind === 'Known') {
         const { holds: known } = rule
@@ -197,16 +197,16 @@ export function holds(rule: Rule, about: About): boolean {
       }
       if (rule.kind === 'Attribute') {
         const { name: name2, test, than, as: as2 } = rule
-        return passes(get(about.attributes, name2), test, than, as2)
+        return passes(get(context.attributes, name2), test, than, as2)
       }
       if (rule.kind === 'Agent') {
         const { class: class2, provider, type: type2 } = rule
-        return (class2 ?? about.class) === about.class &&
-          (provider ?? about.provider) === about.provider &&
-          (type2 ?? about.type) === about.type
+        return (class2 ?? context.class) === context.class &&
+          (provider ?? context.provider) === context.provider &&
+          (type2 ?? context.type) === context.type
       }
       const { name: name3, interval } = rule
-      return name3 === about.operation && (interval ?? about.interval) === about.interval
+      return name3 === context.operation && (interval ?? context.interval) === context.interval
     },
     '31:1',
   )
@@ -251,11 +251,11 @@ export function order(a: Value, b: Value, as2: Kind): number {
  * Merges the sets whose rules hold. The first set that defines a name gives its value.
  * (spec/policy/values.mu:72)
  */
-export function merged(blocks: List<Block>, about: About): SortedMap<string, Value> {
+export function merged(valueSets: List<Block>, context: About): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
-  for (const block of blocks.items) {
-    if (holds(block.rule, about)) {
-      all = merge(block.values, all)
+  for (const valueSet of valueSets.items) {
+    if (holds(valueSet.rule, context)) {
+      all = merge(valueSet.values, all)
     }
   }
   return all
@@ -274,8 +274,8 @@ export function room(values: SortedMap<string, Value>): SortedMap<string, number
 }
 
 /**
- * Reads a boolean, with a default. `score`, `time` (in milliseconds) and `word` (as text) do the same for their types.
- * (spec/policy/values.mu:85)
+ * Reads a boolean, with a default. `scoreValue`, `durationValue` (in milliseconds) and `textValue` (as text) do the same for their
+ * types. (spec/policy/values.mu:86)
  */
 export function truth(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
   const v = get(values, name2)
@@ -283,21 +283,21 @@ export function truth(values: SortedMap<string, Value>, name2: string, otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:90 */
+/** spec/policy/values.mu:91 */
 export function score(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.score ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:95 */
+/** spec/policy/values.mu:96 */
 export function time(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.ms ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:100 */
+/** spec/policy/values.mu:101 */
 export function word(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
   const v = get(values, name2)
   if (v !== null) return v.text

@@ -18,57 +18,57 @@ const { valueAt } = partialOps(file)
  * (spec/satellite/command-checks.mu:8)
  */
 export function objection(
-  steering: Steering,
+  command: Steering,
   known: SortedMap<NodeId, Known>,
-  room: Room,
+  loads: Room,
   drained: SortedSet<NodeId>,
   present: SortedSet<NodeId>,
 ): string | null {
-  if (steering.kind === 'MoveSatellite') {
-    const { satellite: s } = steering
+  if (command.kind === 'MoveSatellite') {
+    const { satellite: s } = command
     if (get(known, s) === null) {
       return 'there is no such satellite'
     }
   }
-  if (steering.kind === 'MoveSatellite') {
-    const { satellite: s2 } = steering
+  if (command.kind === 'MoveSatellite') {
+    const { satellite: s2 } = command
     if (valueAt(known, s2, '11:35').whose.kind !== 'Held') {
       return 'the satellite has no parent now'
     }
   }
-  if (steering.kind === 'MoveSatellite') {
-    const { satellite: s3, parent: p } = steering
+  if (command.kind === 'MoveSatellite') {
+    const { satellite: s3, parent: p } = command
     if (parentOf(valueAt(known, s3, '12:40').whose) === p) {
       return null
     }
   }
-  if (steering.kind === 'MoveSatellite') {
-    const { parent: p2 } = steering
-    if (!has(keysOf(room.capacity), p2)) {
+  if (command.kind === 'MoveSatellite') {
+    const { parent: p2 } = command
+    if (!has(keysOf(loads.capacity), p2)) {
       return 'that node is not a parent on this ring'
     }
   }
-  if (steering.kind === 'MoveSatellite') {
-    const { parent: p3 } = steering
+  if (command.kind === 'MoveSatellite') {
+    const { parent: p3 } = command
     if (has(drained, p3)) {
       return 'that parent is drained'
     }
   }
-  if (steering.kind === 'MoveSatellite') {
-    const { parent: p4 } = steering
-    if (size(withRoom(room, setOf<NodeId>([p4]))) === 0) {
+  if (command.kind === 'MoveSatellite') {
+    const { parent: p4 } = command
+    if (size(withRoom(loads, setOf<NodeId>([p4]))) === 0) {
       return 'that parent is full'
     }
   }
-  if (steering.kind === 'DrainParent') {
-    const { parent: p5 } = steering
+  if (command.kind === 'DrainParent') {
+    const { parent: p5 } = command
     if (!has(present, p5)) {
       return 'that node is not a parent on this ring'
     }
   }
-  if (steering.kind === 'DrainParent') {
-    const { parent: p6 } = steering
-    if (subset(without(keysOf(room.capacity), drained), setOf<NodeId>([p6]))) {
+  if (command.kind === 'DrainParent') {
+    const { parent: p6 } = command
+    if (subset(without(keysOf(loads.capacity), drained), setOf<NodeId>([p6]))) {
       return 'there is no other parent'
     }
   }

@@ -9,7 +9,7 @@ import { type Place, PlaceShape, earlier } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
- * The entries of a parent's event log (its *news*), and the index of process groups that determines their recipients. A satellite
+ * The entries of a parent's event log (its replay buffer), and the index of process groups that determines their recipients. A satellite
  * receives only the traffic of groups in which it has a process, so its cost depends on the size of those groups, not of the cluster.
  */
 
@@ -104,8 +104,8 @@ export const EntryShape: RecordShape = {
 }
 
 /** spec/satellite/event-log.mu:21 */
-export function groupsOf(own: SortedSet<GroupPid>): SortedSet<string> {
-  return setOf<string>(own.items.map(p => p.group))
+export function groupsOf(processes: SortedSet<GroupPid>): SortedSet<string> {
+  return setOf<string>(processes.items.map(p => p.group))
 }
 
 /** spec/satellite/event-log.mu:22 */
@@ -119,12 +119,12 @@ export function nodesIn(directory: Directory, group: string): SortedSet<NodeId> 
 }
 
 /** Replaces a node's processes. (spec/satellite/event-log.mu:26) */
-export function withOwn(directory: Directory, node: NodeId, own: SortedSet<GroupPid>): Directory {
-  if (same(own, ownIn(directory, node))) {
+export function withOwn(directory: Directory, node: NodeId, processes: SortedSet<GroupPid>): Directory {
+  if (same(processes, ownIn(directory, node))) {
     return directory
   }
   let result: Directory = directory
-  for (const group of without(groupsOf(ownIn(directory, node)), groupsOf(own)).items) {
+  for (const group of without(groupsOf(ownIn(directory, node)), groupsOf(processes)).items) {
     const rest = without(nodesIn(directory, group), setOf<NodeId>([node]))
     if (size(rest) === 0) {
       result = alter(result, { byGroup: dropKeys(result.byGroup, setOf<string>([group])) })
@@ -132,15 +132,15 @@ export function withOwn(directory: Directory, node: NodeId, own: SortedSet<Group
       result = alter(result, { byGroup: put(result.byGroup, group, rest) })
     }
   }
-  for (const group2 of groupsOf(own).items) {
+  for (const group2 of groupsOf(processes).items) {
     result = alter(result, {
       byGroup: put(result.byGroup, group2, union(nodesIn(directory, group2), setOf<NodeId>([node]))),
     })
   }
-  if (size(own) === 0) {
+  if (size(processes) === 0) {
     result = alter(result, { byNode: dropKeys(result.byNode, setOf<NodeId>([node])) })
   } else {
-    result = alter(result, { byNode: put(result.byNode, node, own) })
+    result = alter(result, { byNode: put(result.byNode, node, processes) })
   }
   return result
 }
@@ -157,30 +157,30 @@ export function processesIn(directory: Directory, groups: SortedSet<string>): So
 }
 
 /**
- * The processes that are in these groups. Usually that is all of them, and returning `own` itself lets logged snapshots share the set.
- * (spec/satellite/event-log.mu:50)
+ * The processes that are in these groups. Usually that is all of them, and returning `processes` itself lets logged snapshots share the
+ * set. (spec/satellite/event-log.mu:51)
  */
-export function within_(own: SortedSet<GroupPid>, groups: SortedSet<string>): SortedSet<GroupPid> {
-  return own.items.every(p => has(groups, p.group)) ? own : only(own, p2 => has(groups, p2.group))
+export function within_(processes: SortedSet<GroupPid>, groups: SortedSet<string>): SortedSet<GroupPid> {
+  return processes.items.every(p => has(groups, p.group)) ? processes : only(processes, p2 => has(groups, p2.group))
 }
 
 /**
- * Partitions satellites by their sets of groups, so that each distinct `Roster` is built and encoded once.
- * (spec/satellite/event-log.mu:54)
+ * Partitions satellites by their sets of groups, so that each distinct `GroupSnapshot` is built and encoded once.
+ * (spec/satellite/event-log.mu:55)
  */
 export function byGroups(
   directory: Directory,
   satellites: SortedSet<NodeId>,
 ): SortedMap<SortedSet<string>, SortedSet<NodeId>> {
-  let alike: SortedMap<SortedSet<string>, SortedSet<NodeId>> = emptyMap<SortedSet<string>, SortedSet<NodeId>>()
+  let partition: SortedMap<SortedSet<string>, SortedSet<NodeId>> = emptyMap<SortedSet<string>, SortedSet<NodeId>>()
   for (const s of satellites.items) {
     const groups = groupsOf(ownIn(directory, s))
-    alike = put(alike, groups, union(get(alike, groups) ?? emptySet<NodeId>(), setOf<NodeId>([s])))
+    partition = put(partition, groups, union(get(partition, groups) ?? emptySet<NodeId>(), setOf<NodeId>([s])))
   }
-  return alike
+  return partition
 }
 
-/** spec/satellite/event-log.mu:63 */
+/** spec/satellite/event-log.mu:64 */
 export function groupOf(payload: Payload): string | null {
   if (payload.kind === 'ProcJoin') {
     const { group } = payload
@@ -203,48 +203,48 @@ export function groupOf(payload: Payload): string | null {
 
 /**
  * Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
- * (spec/satellite/event-log.mu:72)
+ * (spec/satellite/event-log.mu:73)
  */
 export function carried(payload: Payload): boolean {
   return groupOf(payload) !== null || payload.kind === 'Note'
 }
 
-/** The payload size of an event, in bytes. Events without a body count as 0. (spec/satellite/event-log.mu:75) */
-export function weightOf(news: News): number {
-  if (news.kind === 'Said' && news.payload.kind === 'GroupMcast') {
-    const bytes = news.payload.size
+/** The payload size of an event, in bytes. Events without a body count as 0. (spec/satellite/event-log.mu:76) */
+export function weightOf(event: News): number {
+  if (event.kind === 'Said' && event.payload.kind === 'GroupMcast') {
+    const bytes = event.payload.size
     return bytes
   }
-  if (news.kind === 'Said' && news.payload.kind === 'GroupFragment') {
-    const bytes2 = news.payload.size
+  if (event.kind === 'Said' && event.payload.kind === 'GroupFragment') {
+    const bytes2 = event.payload.size
     return bytes2
   }
   return 0
 }
 
-/** The number of entries up to and including `place`, by binary search. (spec/satellite/event-log.mu:82) */
-export function countUpTo(news: List<Entry>, place: Place): number {
+/** The number of entries up to and including `sequence`, by binary search. (spec/satellite/event-log.mu:83) */
+export function countUpTo(entries: List<Entry>, sequence: Place): number {
   let low: number = 0
-  let high: number = size(news)
+  let high: number = size(entries)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '85:3')
-    const middle = div(int(low + high, '86:19'), 2, '86:18')
-    if (earlier(place, itemAt(news, middle, '87:23').place)) {
+    round(turn, 64, '86:3')
+    const middle = div(int(low + high, '87:19'), 2, '87:18')
+    if (earlier(sequence, itemAt(entries, middle, '88:26').place)) {
       high = middle
     } else {
-      low = int(middle + 1, '87:76')
+      low = int(middle + 1, '88:82')
     }
   }
   return low
 }
 
-/** Whether the satellite is a recipient of the event. (spec/satellite/event-log.mu:93) */
-export function isFor(news: News, satellite: NodeId): boolean {
-  if (news.kind === 'Said') {
-    const { audience } = news
+/** Whether the satellite is a recipient of the event. (spec/satellite/event-log.mu:94) */
+export function isFor(event: News, satellite: NodeId): boolean {
+  if (event.kind === 'Said') {
+    const { audience } = event
     return has(audience, satellite)
   }
-  if (news.kind === 'Installed') return true
-  const { satellite: whom } = news
-  return whom === satellite
+  if (event.kind === 'Installed') return true
+  const { satellite: joiner } = event
+  return joiner === satellite
 }

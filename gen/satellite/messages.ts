@@ -27,8 +27,8 @@ const file = 'spec/satellite/messages.mu'
 const { div, int, min, range, valueAt } = partialOps(file)
 
 /**
- * The owner of a satellite. It starts without one (`Nobodys`), is assigned to a parent (`Due`), is claimed by that parent (`Claimed`),
- * and is held once it has accepted (`Held`). `bond` is the sequence number of the claim.
+ * The owner of a satellite. It starts without one (`NoParent`), is assigned to a parent (`AssignedTo`), is claimed by that parent
+ * (`Claimed`), and is held once it has accepted (`Held`). `epoch` is the sequence number of the claim.
  * (spec/satellite/messages.mu:9)
  */
 export type Whose =
@@ -41,9 +41,9 @@ export type Whose =
  * A satellite's entry in the replicated table.
  *
  * - `tried`: the parents that have failed to reach it since it last had one.
- * - `life`, `born`: its incarnation (see `Debt`).
- * - `told`: the number of its last delivered message in this incarnation.
- * - `own`: its processes that are in groups.
+ * - `incarnation`, `firstEpoch`: its incarnation (see `OutboxState`).
+ * - `deliveredUpTo`: the number of its last delivered message in this incarnation.
+ * - `processes`: its processes that are in groups.
  * - `gone`: it is unreachable, has shut down or was given up without quorum, and its processes have left their groups.
  * (spec/satellite/messages.mu:18)
  */
@@ -68,10 +68,10 @@ export type Knowledge = Rec & {
  * A parent's report in the state exchange.
  *
  * - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
- * - `heard`: the sequence number of the latest event that it logged or missed.
- * - `keeps`: the satellites with which it has an open session.
+ * - `lastEventAt`: the sequence number of the latest event that it logged or missed.
+ * - `openSessions`: the satellites with which it has an open session.
  * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
- * - `lead`: the offset that it adds to ring sequence numbers. (spec/satellite/messages.mu:34)
+ * - `ringOffset`: the offset that it adds to ring sequence numbers. (spec/satellite/messages.mu:34)
  */
 export type Stance = Rec & {
   readonly quorate: boolean
@@ -93,7 +93,10 @@ export type Report = Rec & {
   readonly known: SortedMap<NodeId, Reported>
 }
 
-/** spec/satellite/messages.mu:55 */
+/**
+ * A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
+ * describe. (spec/satellite/messages.mu:57)
+ */
 export type Reported = Rec & {
   readonly whose: Whose
   readonly tried: SortedSet<NodeId>
@@ -104,8 +107,8 @@ export type Reported = Rec & {
 }
 
 /**
- * The contents of a satellite's `Welcome` and `Owes`. `resumes`: it has received a `Roster` in this incarnation.
- * (spec/satellite/messages.mu:58)
+ * The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
+ * (spec/satellite/messages.mu:60)
  */
 export type Arrival = Rec & {
   readonly life: number
@@ -114,7 +117,7 @@ export type Arrival = Rec & {
   readonly debt: Debt | null
 }
 
-/** The messages between parents. (spec/satellite/messages.mu:61) */
+/** The messages between parents. (spec/satellite/messages.mu:63) */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
   | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
@@ -138,10 +141,10 @@ export type Word =
   | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
   | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
 
-/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:94) */
+/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:96) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:96) */
+/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:98) */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
 export const WhoseShape: EnumShape = {
@@ -326,32 +329,32 @@ const Nobodys$ = maker<Whose>('kind')
 const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 
 /**
- * The value of `Known.told` for a satellite that sends no `Owes` and whose count the parents have lost. Its next message is accepted
- * with any number.
+ * The value of `SatelliteEntry.deliveredUpTo` for a satellite that sends no `OutboxReport` and whose count the parents have lost. Its
+ * next message is accepted with any number.
  */
 export const uncounted: number = -1
 
-/** The limit on satellites in one `Knows` or `Lists`, which must fit into a message of the ring. */
+/** The limit on satellites in one `TablePart` or `AddSatellites`, which must fit into a message of the ring. */
 export const perWord: number = 250
 
 /**
- * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `keeps`. Earlier
+ * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
  * releases ignore that id, whereas they could not decode a report with an additional field.
  * (spec/satellite/messages.mu:47)
  */
-export function knowsLastResort(parent: NodeId, stance: Stance): boolean {
-  return has(stance.keeps, parent)
+export function knowsLastResort(parent: NodeId, summary: Stance): boolean {
+  return has(summary.keeps, parent)
 }
 
 /**
- * A report's `at` without the lead, which one side of a partition may have raised on its own.
+ * A report's `at` without the ring offset, which one side of a partition may have raised on its own.
  * (spec/satellite/messages.mu:50)
  */
-export function onRing(stance: Stance): Place {
-  return alter(stance.at, { ring: alter(stance.at.ring, { seq: int(stance.at.ring.seq - stance.lead, '51:53') }) })
+export function onRing(summary: Stance): Place {
+  return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '51:55') }) })
 }
 
-/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:99) */
+/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:101) */
 export function unknown_(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -364,29 +367,32 @@ export function unknown_(): Known {
   })
 }
 
-/** spec/satellite/messages.mu:101 */
-export function parentOf(whose: Whose): NodeId | null {
-  if (whose.kind === 'Nobodys') return null
-  if (whose.kind === 'Due') {
-    const { parent } = whose
+/**
+ * The parent to which a satellite is assigned, or which has claimed or holds it.
+ * (spec/satellite/messages.mu:104)
+ */
+export function parentOf(owner: Whose): NodeId | null {
+  if (owner.kind === 'Nobodys') return null
+  if (owner.kind === 'Due') {
+    const { parent } = owner
     return parent
   }
-  if (whose.kind === 'Claimed') {
-    const { parent: parent2 } = whose
+  if (owner.kind === 'Claimed') {
+    const { parent: parent2 } = owner
     return parent2
   }
-  const { parent: parent3 } = whose
+  const { parent: parent3 } = owner
   return parent3
 }
 
 /**
- * The parent with the latest state: by `at`, then by `heard`. Ties go to the lowest id, so that all choose the same table even if the
- * tied parents have diverged. (spec/satellite/messages.mu:110)
+ * The parent with the latest state: by `at`, then by `lastEventAt`. Ties go to the lowest id, so that all choose the same table even if
+ * the tied parents have diverged. (spec/satellite/messages.mu:113)
  */
 export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
-  let best: NodeId = min(keysOf(reports), '111:14')
+  let best: NodeId = min(keysOf(reports), '114:14')
   for (const [n, theirs] of pairs(reports)) {
-    const ours = valueAt(reports, best, '113:16')
+    const ours = valueAt(reports, best, '116:16')
     if (earlier(onRing(ours), onRing(theirs)) || same(ours.at, theirs.at) && earlier(ours.heard, theirs.heard)) {
       best = n
     }
@@ -395,14 +401,14 @@ export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
 }
 
 /**
- * Splits a set into parts of at most `perWord`. The empty set gives one empty part.
- * (spec/satellite/messages.mu:125)
+ * Splits a set into parts of at most `satellitesPerMessage`. The empty set gives one empty part.
+ * (spec/satellite/messages.mu:128)
  */
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), perWord, '127:71'), '127:65').items.map(
-      i => toSet(take(drop(all, int(i * perWord, '127:32')), perWord))
+    range(0, div(Math.max(0, size(all) - 1), perWord, '130:71'), '130:65').items.map(
+      i => toSet(take(drop(all, int(i * perWord, '130:32')), perWord))
     ),
   )
 }

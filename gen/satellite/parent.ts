@@ -174,33 +174,35 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum
 /**
  * The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
  *
- * The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/messages`) in the ring's total order,
- * so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent neither
- * claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
+ * The parents form a replicated state machine. They apply the same messages (`ParentMessage`, in `satellite/messages`) in the ring's
+ * total order, so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent
+ * neither claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
  *
  * Vocabulary:
  *
- * - A `Place` is a sequence number in the ring's total order.
- * - A *bond* identifies a session between a parent and a satellite. It is the `Place` at which the parent's claim was delivered, and
- * acts as a fencing token: a satellite accepts only increasing bonds.
- * - A `Saying` is a numbered message from a satellite, and a *life* is one incarnation of a satellite's daemon.
- * - The *news* are a bounded log of recent events, which is replayed to a satellite that changes its parent.
+ * - A `SequenceNumber` is a position in the ring's total order.
+ * - An *epoch* identifies a session between a parent and a satellite. It is the sequence number at which the parent's claim was
+ * delivered, and acts as a fencing token: a satellite accepts only increasing epochs.
+ * - A `NumberedMessage` is a message from a satellite, and an *incarnation* is one run of a satellite's daemon.
+ * - The *replay buffer*, or log, holds a bounded number of recent events. It is replayed to a satellite that changes its parent.
  *
  * A normal run:
  *
- * 1. On a new ring, each parent multicasts a summary of its state (`Brings`). If the summaries differ, the parent with the latest
- * state sends its table (`Knows`). With quorum, the parents enter `Acting`.
- * 2. Each satellite without a parent is assigned to one (`Due`). That parent multicasts `Claim` for a batch of satellites.
- * 3. When the claim is delivered (`Claimed`), the parent sends `Hello` to the satellite, which answers with `Owes` and `Welcome`.
- * 4. The parent multicasts `Binds`. When that is delivered (`Held`), it sends the satellite the log entries that it missed, or else a
- * snapshot (`Roster`).
- * 5. The parent forwards the traffic of the satellite's groups (`Down`, `Relayed`), and multicasts the satellite's messages (`Up`,
- * then `Says`). Every parent delivers those to its local CPG service as if the satellite were a ring member.
+ * 1. On a new ring, each parent multicasts a summary of its state (`SyncSummary`). If the summaries differ, the parent with the latest
+ * state sends its table (`TablePart`). With quorum, the parents enter `Acting`.
+ * 2. Each satellite without a parent is assigned to one (`AssignedTo`). That parent multicasts `Claim` for a batch of satellites.
+ * 3. When the claim is delivered (`Claimed`), the parent sends `Hello` to the satellite, which answers with `OutboxReport` and
+ * `Welcome`.
+ * 4. The parent multicasts `Bind`. When that is delivered (`Held`), it sends the satellite the log entries that it missed, or else a
+ * snapshot (`GroupSnapshot`).
+ * 5. The parent forwards the traffic of the satellite's groups (`Downstream`, `Relayed`), and multicasts the satellite's messages
+ * (`Upstream`, then `SatelliteMulticast`). Every parent delivers those to its local CPG service as if the satellite were a ring
+ * member.
  * 6. If the connection breaks, the parent multicasts `Unbind`, and the next parent tries. When all have failed, the satellite is lost,
  * and its processes leave their groups.
  *
- * Invariants, with their property names. `SatelliteRules` (satellite/models/satellite) declares the first five, and derived models such as
- * `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
+ * Invariants, with their property names. `SatelliteRules` (satellite/models/satellite) declares the first five, and derived models such
+ * as `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
  *
  * - Parents at the same sequence number agree on the owner of each satellite (`agreed`), and each session stems from a claim
  * (`claimed`).
@@ -210,15 +212,24 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum
  * - The log and the number of claims in progress are bounded (`bounded`).
  * - Liveness: a satellite that loses its parent gets another (`adopted`, in `SatellitesAdopted`).
  *
- * There may be thousands of satellites. Only a new ring, a reload, a command and the timer `again` iterate over all of them.
+ * There may be thousands of satellites. Only a new ring, a reload, a command and the timer `retryTimer` iterate over all of them.
+ *
+ * This file has the state, and dispatches the parents' messages. The other handlers are in these parts, in satellite/parent/:
+ *
+ * - `sync`: the state exchange on a new ring, and changes of quorum.
+ * - `ownership`: the assignment, claiming and binding of satellites, and retries of absent ones.
+ * - `sessions`: this parent's connections to its satellites.
+ * - `replay-buffer`: the log, and the forwarding of group traffic.
+ * - `commands`: reloads and operator commands.
+ * - `legacy`: coexistence with parents that use the earlier protocol.
  */
 
 const file = 'spec/satellite/parent.mu'
 const { div, int, itemAt, max, min, mod, round, valueAt } = partialOps(file)
 
 /**
- * A connection to a satellite that this parent has claimed. `life` and `last` come from its `Welcome` (`life` is 0 until then). `debt`
- * holds its `Owes` until the `Welcome` arrives. (spec/satellite/parent.mu:57)
+ * A connection to a satellite that this parent has claimed. `incarnation` and `last` come from its `Welcome` (`incarnation` is 0 until
+ * then). `outbox` holds its `OutboxReport` until the `Welcome` arrives. (spec/satellite/parent.mu:68)
  */
 export type Session = Rec & {
   readonly bond: Place
@@ -298,12 +309,13 @@ const Linked$ = maker<Linked>('kind', 'satellite')
 const Room$ = maker<Room>('load', 'capacity')
 
 /**
- * The first index on a new ring, until the parents have exchanged their state. A fragmented message that was begun on the previous
- * ring is completed on the new one, but delivered only by the nodes that came from that ring. Parents report only after such messages,
- * so until all have reported, their counts may differ: indices are negative, and each `Place` names its `part`.
+ * The first index on a new ring, until the parents have exchanged their state. A fragmented message that was begun on the previous ring
+ * is completed on the new one, but delivered only by the nodes that came from that ring. Parents report only after such messages, so
+ * until all have reported, their counts may differ: indices are negative, and each `SequenceNumber` names its `part`.
  */
 export const unsynchronised: number = -1000000000
 
+/** A table without satellites. */
 export const nothing: Knowledge = Knowledge$({
   known: emptyMap<NodeId, Known>(),
   prefers: emptyMap<NodeId, List<NodeId>>(),
@@ -322,7 +334,7 @@ export interface ParentConfig {
   /** The limit on satellites that this parent has claimed and not yet bound. */
   readonly window: number
   /**
-   * How many absent satellites each parent tries per period of `again`, on average. With more absent, each is tried less often.
+   * How many absent satellites each parent tries per period of `retryTimer`, on average. With more absent, each is tried less often.
    */
   readonly retries: number
   /** The limit on entries in the log. */
@@ -330,7 +342,8 @@ export interface ParentConfig {
   /** The limit on payload bytes in the log. */
   readonly weight: number
   /**
-   * After this many entries, or a quarter of `weight`, satellites get a `Mark`, so that an idle one's position stays within the log.
+   * After this many entries, or a quarter of `weight`, satellites get a `Watermark`, so that an idle one's position stays within the
+   * log.
    */
   readonly mark: number
 }
@@ -341,11 +354,11 @@ export interface ParentState {
   readonly ring: Ring
   /** Its members. They never include satellites. */
   readonly members: SortedSet<NodeId>
-  /** The index of the current `Place`. It counts the parents' messages and the events for the log. */
+  /** The index of the current `SequenceNumber`. It counts the parents' messages and the events for the log. */
   readonly index: number
   /**
-   * The `part` of the current `Place`: the lowest id in `alike`, from a transitional configuration until the next state exchange
-   * ends.
+   * The `part` of the current `SequenceNumber`: the lowest id in `transitionalSet`, from a transitional configuration until the next
+   * state exchange ends.
    */
   readonly part: NodeId | null
   /** While `part` is set, the nodes that have delivered the same messages as this one. */
@@ -355,8 +368,8 @@ export interface ParentState {
   /** The message now being delivered is not delivered by all members. */
   readonly straggling: boolean
   /**
-   * An offset added to the ring's sequence number in each `Place`. Ring ids restart if the members lose their stored state, but
-   * satellites accept only increasing bonds (see `overtake`).
+   * An offset added to the ring's sequence number in each `SequenceNumber`. Ring ids restart if the members lose their stored state,
+   * but satellites accept only increasing epochs (see `raiseRingOffset`).
    */
   readonly lead: number
   /** The local votequorum's verdict. Decisions use `quorum()` instead. */
@@ -374,12 +387,12 @@ export interface ParentState {
   /** The table is still as it was at `at`. The loss of quorum makes this false. */
   readonly intact: boolean
   /**
-   * The sequence number of the latest log entry before this round, or `lapsed` if that is later. It is reported as `heard`.
+   * The sequence number of the latest log entry before this round, or `missedAt` if that is later. It is reported as `lastEventAt`.
    */
   readonly came: Place
   /**
    * The latest point at which satellites may have missed an event since this parent was last `Acting`. Other parents learn of it
-   * through `came`.
+   * through `lastEventAt`.
    */
   readonly lapsed: Place | null
   /** Replicated: the owner and state of each satellite. */
@@ -396,7 +409,7 @@ export interface ParentState {
   readonly sessions: SortedMap<NodeId, Session>
   /** Those of them that are up to date, and receive each new log entry. */
   readonly open: SortedSet<NodeId>
-  /** Those of them that sent `Owes`, and so understand `Relayed`. */
+  /** Those of them that sent `OutboxReport`, and so understand `Relayed`. */
   readonly stamping: SortedSet<NodeId>
   /**
    * Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
@@ -407,7 +420,7 @@ export interface ParentState {
   readonly news: List<Entry>
   /** The payload bytes in the log. */
   readonly weight: number
-  /** The number of entries logged since the last `Mark`. */
+  /** The number of entries logged since the last `Watermark`. */
   readonly unmarked: number
   /** Their payload bytes. */
   readonly unmarkedWeight: number
@@ -636,15 +649,15 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
       .exhaustive())
     .with('grace', () => match<ParentPhase, Reaction<ParentWork>>(phase)
       .with('Idle', () => x => onGrace(x))
-      .with('Waiting', 'Acting', () => ignoring('a new ring came in between'))
+      .with('Waiting', 'Acting', () => ignoring('a state exchange has begun since'))
       .exhaustive())
     .with('stalled', () => match<ParentPhase, Reaction<ParentWork>>(phase)
       .with('Acting', () => x => onStalled(x))
-      .with('Waiting', 'Idle', () => ignoring('nobody is adopted now'))
+      .with('Waiting', 'Idle', () => ignoring('satellites are adopted only while acting'))
       .exhaustive())
     .with('again', () => match<ParentPhase, Reaction<ParentWork>>(phase)
       .with('Acting', () => x => onAgain(x))
-      .with('Waiting', 'Idle', () => ignoring('nobody is adopted now'))
+      .with('Waiting', 'Idle', () => ignoring('satellites are adopted only while acting'))
       .exhaustive())
     .with('SatellitesReloaded', () => match<ParentPhase, Reaction<ParentWork>>(phase)
       .with('Acting', () => (x, { body }) => onSatellitesReloadedInActing(x, body as SatellitesReloaded))
@@ -673,21 +686,24 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/parent.mu:222 */
-function onTransitional(x: ParentWork, { members: along }: Transitional): void {
+/**
+ * A transitional configuration begins. From here on, partitions may deliver different messages.
+ * (spec/satellite/parent.mu:236)
+ */
+function onTransitional(x: ParentWork, { members: survivors }: Transitional): void {
   const { state } = x
-  state.alike = x.wrote(167, size(state.alike) === 0 ? along : intersect(state.alike, along))
+  state.alike = x.wrote(167, size(state.alike) === 0 ? survivors : intersect(state.alike, survivors))
   state.part = x.wrote(168, first(state.alike))
   state.ending = x.wrote(169, true)
 }
 
-/** spec/satellite/parent.mu:227 */
+/** spec/satellite/parent.mu:241 */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
   state.straggling = x.wrote(170, now)
 }
 
-/** spec/satellite/parent.mu:228 */
+/** A new ring is installed, and the state exchange begins. (spec/satellite/parent.mu:243) */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   state.ring = x.wrote(171, installed)
@@ -701,45 +717,45 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
 
 /**
  * The report follows the synchronisation of services, so that votequorum has decided for this ring.
- * (spec/satellite/parent.mu:255)
+ * (spec/satellite/parent.mu:270)
  */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(177, same(done2, state.ring))) return x.refuse(177) // of an earlier ring
+  if (!x.asked(177, same(done2, state.ring))) return x.refuse(177) // the message belongs to an earlier ring
   state.round = x.wrote(178, 0)
   report(x)
 }
 
-/** spec/satellite/parent.mu:276 */
+/** spec/satellite/parent.mu:291 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(179, now !== state.quorate)) return x.refuse(179) // it is as it was
+  if (!x.asked(179, now !== state.quorate)) return x.refuse(179) // the quorum state is unchanged
   state.quorate = x.wrote(180, now)
   if (x.asked(181, state.offered !== null)) {
     x.emit(Tell$({ kind: 'Tell', word: HasQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
 
-/** spec/satellite/parent.mu:282 */
-function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
+/** Collects the reports and the table of the state exchange. (spec/satellite/parent.mu:298) */
+function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { state } = x
-  if (!x.asked(182, !uneven(x))) return x.refuse(182) // of an earlier ring
-  state.index = x.wrote(183, int(state.index + 1, '284:14'))
-  if (word.kind === 'Brings') {
-    const { ring: theirs, round: since, stance } = word
-    // of an earlier round, or not waited for
+  if (!x.asked(182, !uneven(x))) return x.refuse(182) // the message belongs to an earlier ring
+  state.index = x.wrote(183, int(state.index + 1, '300:14'))
+  if (content.kind === 'Brings') {
+    const { ring: theirs, round: since, stance: summary } = content
+    // the report belongs to an earlier round, or is not needed
     if (!x.asked(184, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(184)
     if (x.asked(185, size(state.reports) === 0)) {
       state.awaited = x.wrote(
         186,
-        size(stance.parents) === 0 ? state.members : intersect(state.members, stance.parents),
+        size(summary.parents) === 0 ? state.members : intersect(state.members, summary.parents),
       )
     }
-    state.reports = x.wrote(187, put(state.reports, from2, stance))
+    state.reports = x.wrote(187, put(state.reports, from2, summary))
     compareOfParent(x)
-  } else if (word.kind === 'Knows') {
-    const { ring: theirs2, round: since2, part: some, complete } = word
-    // of an earlier round
+  } else if (content.kind === 'Knows') {
+    const { ring: theirs2, round: since2, part: some, complete } = content
+    // the message belongs to an earlier round
     if (!x.asked(
       188,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
@@ -752,23 +768,26 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
       }),
     )
     if (x.asked(190, complete)) {
-      settle(x, valueAt(state.reports, from2, '297:30'), state.incoming)
+      settle(x, valueAt(state.reports, from2, '313:30'), state.incoming)
     }
-  } else if (word.kind === 'Standing') {
-    const { ring: theirs3, report: report2 } = word
+  } else if (content.kind === 'Standing') {
+    const { ring: theirs3, report: report2 } = content
     hearOlder(x, theirs3, report2, from2)
     if (x.asked(191, state.source === null)) {
       compareOfParent(x)
     }
-  } else if (word.kind === 'HasQuorum') {
-    const { quorate: now } = word
+  } else if (content.kind === 'HasQuorum') {
+    const { quorate: now } = content
     hearQuorum(x, from2, now)
   } else {
-    x.ignore('of an earlier round: what came of it is in the reports')
+    x.ignore('the message belongs to an earlier round, whose result is in the reports')
   }
 }
 
-/** spec/satellite/parent.mu:440 */
+/**
+ * Quorum has not returned in time, so the processes of all satellites leave the local groups.
+ * (spec/satellite/parent.mu:457)
+ */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
@@ -781,56 +800,62 @@ function onGrace(x: ParentWork): void {
   lapse(x)
 }
 
-/** spec/satellite/parent.mu:447 */
-function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
+/**
+ * Without quorum, only the messages that can restart the state exchange are applied.
+ * (spec/satellite/parent.mu:465)
+ */
+function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { state } = x
-  if (!x.asked(193, !uneven(x))) return x.refuse(193) // of an earlier ring
-  state.index = x.wrote(194, int(state.index + 1, '449:14'))
-  if (word.kind === 'HasQuorum') {
-    const { quorate: now } = word
+  if (!x.asked(193, !uneven(x))) return x.refuse(193) // the message belongs to an earlier ring
+  state.index = x.wrote(194, int(state.index + 1, '467:14'))
+  if (content.kind === 'HasQuorum') {
+    const { quorate: now } = content
     hearQuorum(x, from2, now)
     if (x.asked(195, quorum(x))) {
       startOver(x)
     }
-  } else if (word.kind === 'Regroup') {
+  } else if (content.kind === 'Regroup') {
     startOver(x)
-  } else if (word.kind === 'Standing') {
-    const { ring: theirs, report: report2 } = word
+  } else if (content.kind === 'Standing') {
+    const { ring: theirs, report: report2 } = content
     hearOlder(x, theirs, report2, from2)
   } else {
     x.ignore('without quorum nothing is decided')
   }
 }
 
-/** spec/satellite/parent.mu:479 */
-function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
+/**
+ * The replicated state machine: every parent applies each message at the same sequence number.
+ * (spec/satellite/parent.mu:497)
+ */
+function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { self, state } = x
-  if (!x.asked(196, !uneven(x))) return x.refuse(196) // of an earlier ring
-  state.index = x.wrote(197, int(state.index + 1, '481:14'))
+  if (!x.asked(196, !uneven(x))) return x.refuse(196) // the message belongs to an earlier ring
+  state.index = x.wrote(197, int(state.index + 1, '499:14'))
   state.at = x.wrote(198, here(x))
   matched: {
-    if (word.kind === 'Says') {
-      const { satellite: s, life, saying } = word
-      hearSaying(x, s, life, saying)
+    if (content.kind === 'Says') {
+      const { satellite: s, life: incarnation, saying: numbered } = content
+      hearSaying(x, s, incarnation, numbered)
       break matched
     }
-    if (word.kind === 'Claim') {
-      const { satellites } = word
+    if (content.kind === 'Claim') {
+      const { satellites } = content
       for (const s2 of satellites.items) {
         claimed(x, s2, from2)
       }
       break matched
     }
-    if (word.kind === 'Binds') {
-      const { satellite: s3, bond, arrival } = word
-      if (x.asked(199, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
-        bound(x, s3, from2, bond, arrival)
+    if (content.kind === 'Binds') {
+      const { satellite: s3, bond: epoch, arrival: handshake } = content
+      if (x.asked(199, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond: epoch })))) {
+        bound(x, s3, from2, epoch, handshake)
         break matched
       }
     }
-    if (word.kind === 'Unbind') {
-      const { satellite: s4, bond: bond2 } = word
-      if (x.asked(200, hasOfParent(x, from2, s4, bond2))) {
+    if (content.kind === 'Unbind') {
+      const { satellite: s4, bond: epoch2 } = content
+      if (x.asked(200, hasOfParent(x, from2, s4, epoch2))) {
         if (x.asked(201, whose(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
@@ -839,8 +864,8 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '489:9'), {
-              tried: union(valueAt(state.known, s4, '489:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '507:9'), {
+              tried: union(valueAt(state.known, s4, '507:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -849,35 +874,35 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
         break matched
       }
     }
-    if (word.kind === 'Parts') {
-      const { satellite: s5, bond: bond3 } = word
-      if (x.asked(203, hasOfParent(x, from2, s5, bond3))) {
+    if (content.kind === 'Parts') {
+      const { satellite: s5, bond: epoch3 } = content
+      if (x.asked(203, hasOfParent(x, from2, s5, epoch3))) {
         free(x, s5)
         state.known = x.wrote(
           204,
-          put(state.known, s5, alter(valueAt(state.known, s5, '495:21'), { tried: state.members, gone: true })),
+          put(state.known, s5, alter(valueAt(state.known, s5, '513:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
         break matched
       }
     }
-    if (word.kind === 'Overtakes') {
-      const { satellite: s6, bond: bond4, reached } = word
-      if (x.asked(205, hasOfParent(x, from2, s6, bond4) && state.part === null)) {
+    if (content.kind === 'Overtakes') {
+      const { satellite: s6, bond: epoch4, reached } = content
+      if (x.asked(205, hasOfParent(x, from2, s6, epoch4) && state.part === null)) {
         overtake(x, s6, reached)
         break matched
       }
     }
-    if (word.kind === 'Retry') {
-      const { satellites: satellites2, thorough } = word
+    if (content.kind === 'Retry') {
+      const { satellites: satellites2, thorough } = content
       for (const s7 of satellites2.items) {
         retry(x, s7, thorough)
       }
       break matched
     }
-    if (word.kind === 'Lists') {
-      const { prefers: theirs } = word
+    if (content.kind === 'Lists') {
+      const { prefers: theirs } = content
       for (const [s8, parents] of pairs(theirs)) {
         enlist(x, s8, parents)
       }
@@ -886,8 +911,8 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       }
       break matched
     }
-    if (word.kind === 'Unlists') {
-      const { satellites: satellites3 } = word
+    if (content.kind === 'Unlists') {
+      const { satellites: satellites3 } = content
       for (const s10 of satellites3.items) {
         unlist(x, s10)
       }
@@ -896,39 +921,39 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       }
       break matched
     }
-    if (word.kind === 'Steers') {
-      const { request, steering } = word
-      steer(x, request, steering, from2)
+    if (content.kind === 'Steers') {
+      const { request, steering: command } = content
+      steer(x, request, command, from2)
       break matched
     }
-    if (word.kind === 'HasQuorum') {
-      const { quorate: now } = word
+    if (content.kind === 'HasQuorum') {
+      const { quorate: now } = content
       hearQuorum(x, from2, now)
       if (x.asked(208, !quorum(x))) {
         end(x)
       }
       break matched
     }
-    if (word.kind === 'Regroup') {
+    if (content.kind === 'Regroup') {
       startOver(x)
       break matched
     }
-    if (word.kind === 'Standing') {
-      const { ring: theirs2, report: report2 } = word
+    if (content.kind === 'Standing') {
+      const { ring: theirs2, report: report2 } = content
       hearOlder(x, theirs2, report2, from2)
       break matched
     }
     {
-      x.ignore('of an earlier round, or the satellite is another\'s by now')
+      x.ignore('the message belongs to an earlier round or an earlier session')
       break matched
     }
   }
-  if (x.asked(209, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
+  if (x.asked(209, state.intact && !same(content, Regroup$({ kind: 'Regroup' })))) {
     claim(x)
   }
 }
 
-/** spec/satellite/parent.mu:571 */
+/** spec/satellite/parent.mu:583 */
 function onStalled(x: ParentWork): void {
   const { state } = x
   state.pending = x.wrote(210, emptySet<NodeId>())
@@ -938,7 +963,7 @@ function onStalled(x: ParentWork): void {
 /**
  * Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
  * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
- * (spec/satellite/parent.mu:690)
+ * (spec/satellite/parent.mu:699)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -951,37 +976,37 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '693:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '693:39'),
-      '693:27',
+      int(4 * state.found, '702:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '702:39'),
+      '702:27',
     ),
   )
   state.found = x.wrote(211, 0)
-  if (!x.asked(212, size(absent) > 0)) return x.refuse(212) // all have a parent
+  if (!x.asked(212, size(absent) > 0)) return x.refuse(212) // no satellite is absent
   x.arm(again, 5000)
-  // no parent has room
+  // no parent has free capacity
   if (!x.asked(213, size(withRoom(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(213)
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(214, size(ahead) > most ? itemAt(ahead, int(most - 1, '699:53'), '699:47') : null)
+  state.cursor = x.wrote(214, size(ahead) > most ? itemAt(ahead, int(most - 1, '708:53'), '708:47') : null)
   if (x.asked(215, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(216, mod(int(state.sweep + 1, '700:69'), 4, '700:68'))
+    state.sweep = x.wrote(216, mod(int(state.sweep + 1, '709:69'), 4, '709:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:715 */
+/** spec/satellite/parent.mu:722 */
 function onSatellitesReloadedInActing(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:719 */
+/** spec/satellite/parent.mu:726 */
 function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
 }
 
-/** spec/satellite/parent.mu:720 */
+/** spec/satellite/parent.mu:727 */
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   reread(x, satellites)
@@ -990,14 +1015,14 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
   }
 }
 
-/** spec/satellite/parent.mu:763 */
-function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
+/** spec/satellite/parent.mu:773 */
+function onSteerSatellitesInActing(x: ParentWork, { request, steering: command }: SteerSatellites): void {
   const { state } = x
   state.requests = x.wrote(218, union(state.requests, setOf<number>([request])))
-  x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
+  x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering: command }) }))
 }
 
-/** spec/satellite/parent.mu:767 */
+/** spec/satellite/parent.mu:777 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1007,7 +1032,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:770 */
+/** spec/satellite/parent.mu:780 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1017,18 +1042,19 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:847) */
+/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:856) */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(219, has(state.members, from2))) return x.refuse(219) // a satellite's: it was told in its place
+  // a satellite's message is logged when it is applied
+  if (!x.asked(219, has(state.members, from2))) return x.refuse(219)
   hearNode(x, payload, from2)
-  if (!x.asked(220, carried(payload))) return x.refuse(220) // satellites do not hear of it
+  if (!x.asked(220, carried(payload))) return x.refuse(220) // the payload is not relayed to satellites
   if (x.asked(221, uneven(x))) {
     skip(x, payload, from2)
     return
   }
-  state.index = x.wrote(222, int(state.index + 1, '856:14'))
-  if (!x.asked(223, isHeard(x, payload, from2))) return x.refuse(223) // no satellite is to hear it
+  state.index = x.wrote(222, int(state.index + 1, '865:14'))
+  if (!x.asked(223, isHeard(x, payload, from2))) return x.refuse(223) // no satellite is a recipient
   record(
     x,
     Entry$({
@@ -1038,41 +1064,43 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
   )
 }
 
-/** spec/satellite/parent.mu:860 */
+/** spec/satellite/parent.mu:869 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(224, has(state.members, from2))) return x.refuse(224) // a satellite's: it was told in its place
+  // a satellite's message is logged when it is applied
+  if (!x.asked(224, has(state.members, from2))) return x.refuse(224)
   hearNode(x, payload, from2)
-  if (!x.asked(225, carried(payload))) return x.refuse(225) // satellites do not hear of it
-  const hearers = audience(x, payload, from2)
-  if (!x.asked(226, !subset(hearers, state.members))) return x.refuse(226) // no satellite is to hear it
+  if (!x.asked(225, carried(payload))) return x.refuse(225) // the payload is not relayed to satellites
+  const recipients = audience(x, payload, from2)
+  if (!x.asked(226, !subset(recipients, state.members))) return x.refuse(226) // no satellite is a recipient
   if (x.asked(227, uneven(x))) {
     skip(x, payload, from2)
   } else {
-    keep(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: hearers }), state.open)
+    keep(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: recipients }), state.open)
   }
 }
 
-/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:873) */
+/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:882) */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(228, has(state.members, from2))) return x.refuse(228) // a satellite's: it was told in its place
+  // a satellite's message is logged when it is applied
+  if (!x.asked(228, has(state.members, from2))) return x.refuse(228)
   hearNode(x, payload, from2)
-  if (!x.asked(229, carried(payload))) return x.refuse(229) // satellites do not hear of it
+  if (!x.asked(229, carried(payload))) return x.refuse(229) // the payload is not relayed to satellites
   if (x.asked(230, !uneven(x))) {
-    state.index = x.wrote(231, int(state.index + 1, '877:32'))
+    state.index = x.wrote(231, int(state.index + 1, '886:32'))
   }
-  if (!x.asked(232, isHeard(x, payload, from2))) return x.refuse(232) // no satellite is to hear it
+  if (!x.asked(232, isHeard(x, payload, from2))) return x.refuse(232) // no satellite is a recipient
   lapse(x)
 }
 
 /**
  * Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
- * locally. (spec/satellite/parent.mu:909)
+ * locally. (spec/satellite/parent.mu:918)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(233, service === 2)) return x.refuse(233) // another service has its turn
+  if (!x.asked(233, service === 2)) return x.refuse(233) // another service is synchronising
   for (const [s, k] of pairs(state.known)) {
     if (x.asked(234, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
@@ -1082,52 +1110,71 @@ function onTurn(x: ParentWork, { service }: Turn): void {
 
 /**
  * At the end of that synchronisation, the members' lists replace their entries in the directory.
- * (spec/satellite/parent.mu:916)
+ * (spec/satellite/parent.mu:925)
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(235, service === 2)) return x.refuse(235) // another service had its turn
-  for (const n of union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed)).items) {
+  if (!x.asked(235, service === 2)) return x.refuse(235) // another service has synchronised
+  const ringNodes = union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed))
+  for (const n of ringNodes.items) {
     state.directory = x.wrote(236, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
 /** spec/satellite/parent.mu:1005 */
-function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
+function onOwes(x: ParentWork, { debt: outbox }: Owes, peer: NodeId): void {
   const { state } = x
-  // it is not being bound
+  // no handshake with the satellite is in progress
   if (!x.asked(237, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(237)
-  state.sessions = x.wrote(238, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1007:5'), { debt })))
+  state.sessions = x.wrote(
+    238,
+    put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1007:5'), { debt: outbox })),
+  )
   state.stamping = x.wrote(239, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:1010 */
-function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
+/**
+ * The satellite has accepted the claim. The session opens when the `Bind` is delivered.
+ * (spec/satellite/parent.mu:1011)
+ */
+function onWelcome(
+  x: ParentWork,
+  { bond: epoch, life: incarnation, last: last2, own: processes }: Welcome,
+  peer: NodeId,
+): void {
   const { state } = x
-  if (!x.asked(240, get(state.sessions, peer) !== null)) return x.refuse(240) // of an earlier bond
+  // the message belongs to an earlier session
+  if (!x.asked(240, get(state.sessions, peer) !== null)) return x.refuse(240)
   const session = get(state.sessions, peer)
   if (session !== null) {
-    if (!x.asked(241, same(session.bond, bond))) return x.refuse(241) // of an earlier bond
-    state.sessions = x.wrote(242, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
-    const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
-    x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
+    if (!x.asked(241, same(session.bond, epoch))) return x.refuse(241) // the message belongs to an earlier session
+    state.sessions = x.wrote(
+      242,
+      put(state.sessions, peer, alter(session, { life: incarnation, last: last2, debt: null })),
+    )
+    const handshake = Arrival$({ life: incarnation, own: processes, resumes: last2 !== null, debt: session.debt })
+    x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond: epoch, arrival: handshake }) }))
   } else {}
 }
 
-/** spec/satellite/parent.mu:1016 */
-function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
+/** spec/satellite/parent.mu:1017 */
+function onUp(x: ParentWork, { saying: numbered }: Up, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(243, carried(saying.payload))) return x.refuse(243) // it is not for satellites to say
-  // it is not ours, or has not said in which life it is
+  if (!x.asked(243, carried(numbered.payload))) return x.refuse(243) // satellites may not send this payload
+  // the satellite has no session, or has not reported its incarnation
   if (!x.asked(244, get(state.sessions, peer) !== null)) return x.refuse(244)
   const session = get(state.sessions, peer)
   if (session !== null) {
-    if (!x.asked(245, session.life > 0)) return x.refuse(245) // it is not ours, or has not said in which life it is
-    x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
+    // the satellite has no session, or has not reported its incarnation
+    if (!x.asked(245, session.life > 0)) return x.refuse(245)
+    x.emit(Tell$({
+      kind: 'Tell',
+      word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying: numbered }),
+    }))
   } else {}
 }
 
-/** spec/satellite/parent.mu:1022 */
+/** spec/satellite/parent.mu:1023 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1138,35 +1185,35 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:1028 */
-function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
+/** spec/satellite/parent.mu:1029 */
+function onTaken(x: ParentWork, { bond: epoch }: Taken, peer: NodeId): void {
   const { state } = x
-  // of an earlier bond
+  // the message belongs to an earlier session
   if (!x.asked(
     246,
-    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1029:41').bond, bond),
+    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1030:41').bond, epoch),
   )) return x.refuse(246)
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1033 */
+/** spec/satellite/parent.mu:1034 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1034 */
-function onAhead(x: ParentWork, { bond, reached }: Ahead, peer: NodeId): void {
+/** spec/satellite/parent.mu:1035 */
+function onAhead(x: ParentWork, { bond: epoch, reached }: Ahead, peer: NodeId): void {
   const { state } = x
-  // of an earlier bond
+  // the message belongs to an earlier session
   if (!x.asked(
     247,
-    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1035:45').bond, bond),
+    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1036:45').bond, epoch),
   )) return x.refuse(247)
-  x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond, reached }) }))
+  x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }) }))
 }
 
-/** Begins a new round of the state exchange. (spec/satellite/parent.mu:239) */
+/** Begins a new round of the state exchange. (spec/satellite/parent.mu:254) */
 function regroup(x: ParentWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1184,14 +1231,14 @@ function regroup(x: ParentWork): void {
 }
 
 /**
- * Multicasts the summary of this parent's state. For its own id in `keeps`, see `knowsLastResort`.
- * (spec/satellite/parent.mu:261)
+ * Multicasts the summary of this parent's state. For its own id in `openSessions`, see `supportsLastResort`.
+ * (spec/satellite/parent.mu:276)
  */
 function report(x: ParentWork): void {
   const { config, self, state } = x
   state.offered = x.wrote(8, config.parents)
   const most = get(config.parents, self) ?? (size(config.parents) === 0 ? unlimited : 0)
-  const stance = Stance$({
+  const summary = Stance$({
     quorate: state.quorate,
     at: state.at,
     intact: state.intact,
@@ -1201,16 +1248,19 @@ function report(x: ParentWork): void {
     parents: keysOf(config.parents),
     lead: state.lead,
   })
-  x.emit(Tell$({ kind: 'Tell', word: Brings$({ kind: 'Brings', ring: state.ring, round: state.round, stance }) }))
+  x.emit(Tell$({
+    kind: 'Tell',
+    word: Brings$({ kind: 'Brings', ring: state.ring, round: state.round, stance: summary }),
+  }))
 }
 
 /**
  * Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
- * table. (spec/satellite/parent.mu:310)
+ * table. (spec/satellite/parent.mu:326)
  */
 function compareOfParent(x: ParentWork): void {
   const { self, state } = x
-  // not all have said where they stand
+  // some reports are still missing
   if (!x.asked(
     9,
     size(state.reports) !== 0 && subset(without(state.awaited, state.older), keysOf(state.reports)),
@@ -1219,21 +1269,21 @@ function compareOfParent(x: ParentWork): void {
   if (x.asked(
     10,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
-      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '313:100').at)),
+      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '329:100').at)),
   )) {
     settle(
       x,
-      valueAt(state.reports, best, '314:14'),
+      valueAt(state.reports, best, '330:14'),
       Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
     state.source = x.wrote(11, best)
-    if (!x.asked(12, best === self)) return // another one knows best
+    if (!x.asked(12, best === self)) return // another parent has the latest state
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = Knowledge$({
-        known: keepKeys(state.known, itemAt(parts, i, '320:45')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, '320:74')),
+        known: keepKeys(state.known, itemAt(parts, i, '336:45')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, '336:74')),
         drained: state.drained,
       })
       x.emit(Tell$({
@@ -1243,7 +1293,7 @@ function compareOfParent(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, '321:73') === size(parts),
+          complete: int(i + 1, '337:67') === size(parts),
         }),
       }))
     }
@@ -1252,7 +1302,7 @@ function compareOfParent(x: ParentWork): void {
 
 /**
  * Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
- * (spec/satellite/parent.mu:327)
+ * (spec/satellite/parent.mu:343)
  */
 function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
@@ -1266,7 +1316,10 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   if (x.asked(18, quorum(x))) {
     state.lead = x.wrote(
       19,
-      max(union(setOf<number>(state.reports.values.map(stance => stance.lead)), setOf<number>([state.lead])), '333:27'),
+      max(
+        union(setOf<number>(state.reports.values.map(summary => summary.lead)), setOf<number>([state.lead])),
+        '349:27',
+      ),
     )
   }
   if (x.asked(20, !same(best.at, state.at) || !same(best.heard, state.came))) {
@@ -1297,23 +1350,23 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** spec/satellite/parent.mu:361 */
+/** Records a change of quorum in the sender's report. (spec/satellite/parent.mu:378) */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
-  if (!x.asked(27, has(keysOf(state.reports), from2))) return // of an earlier round
+  if (!x.asked(27, has(keysOf(state.reports), from2))) return // the message belongs to an earlier round
   state.reports = x.wrote(
     28,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '363:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '380:5'), { quorate: now })),
   )
 }
 
 /**
  * Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
- * that the old parent releases its satellites and claims none. (spec/satellite/parent.mu:368)
+ * that the old parent releases its satellites and claims none. (spec/satellite/parent.mu:385)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
-  // of an earlier ring, or an answer like ours
+  // the report belongs to an earlier ring, or is another parent's answer
   if (!x.asked(29, same(theirs, state.ring) && report2.at.index >= 0)) return
   if (x.asked(30, size(state.older) === 0)) {
     const never2 = alter(report2.at, { ring: alter(report2.at.ring, { seq: -1 }), index: -1 })
@@ -1338,7 +1391,7 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
 
 /**
  * Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
- * with the claims that the state exchange interrupted. (spec/satellite/parent.mu:380)
+ * with the claims that the state exchange interrupted. (spec/satellite/parent.mu:397)
  */
 function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   const { self, state } = x
@@ -1350,8 +1403,8 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   state.capacity = x.wrote(
     35,
     mapOf<NodeId, number>(
-      pairs(state.reports).filter(([p, stance]) => stance.capacity > 0).map(
-        ([p, stance]) => [p, stance.capacity] as const
+      pairs(state.reports).filter(([p, summary]) => summary.capacity > 0).map(
+        ([p, summary]) => [p, summary.capacity] as const
       ),
     ),
   )
@@ -1382,10 +1435,10 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   for (const [s4, k] of pairs(state.known)) {
     const it = k.whose
     if (it.kind === 'Held') {
-      const { parent, bond } = it
-      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '402:25') + 1, '402:25')))
+      const { parent, bond: epoch } = it
+      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '419:25') + 1, '419:25')))
       if (x.asked(41, parent === self && !has(state.open, s4))) {
-        x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
+        x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond: epoch }) }))
       }
     } else {}
   }
@@ -1394,13 +1447,12 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     matched: {
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
-        if (x.asked(42, size(valueAt(state.known, s5, '410:34').tried) === 0 && !has(state.members, s5))) {
-          placeBy(x, s5, concat(valueAt(state.prefers, s5, '410:90'), List.of<NodeId>(parent2)))
+        if (x.asked(42, size(valueAt(state.known, s5, '426:44').tried) === 0 && !has(state.members, s5))) {
+          placeBy(x, s5, concat(valueAt(state.prefers, s5, '427:20'), List.of<NodeId>(parent2)))
           break matched
         }
       }
       {
-        // no claim was under way
         break matched
       }
     }
@@ -1427,7 +1479,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
 
 /**
  * Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
- * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:432)
+ * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:448)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1441,7 +1493,7 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:461 */
+/** Repeats the state exchange on the same ring. (spec/satellite/parent.mu:480) */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
@@ -1449,7 +1501,7 @@ function startOver(x: ParentWork): void {
 
 /**
  * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
- * (spec/satellite/parent.mu:467)
+ * (spec/satellite/parent.mu:486)
  */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
@@ -1472,24 +1524,20 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   state.directory = x.wrote(51, withOwn(state.directory, satellite, now))
 }
 
-/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:526) */
+/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:544) */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '527:20').whose)
-  if (p !== null) {
-    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '528:29') - 1, '528:29')))
-  } else {
-    // it was nobody's
-  }
-  const p2 = parentOf(now)
-  if (p2 !== null) {
-    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '532:29') + 1, '532:29')))
-  } else {
-    // it is nobody's
-  }
+  const previous = parentOf(valueAt(state.known, satellite, '545:17').whose)
+  if (previous !== null) {
+    state.load = x.wrote(52, put(state.load, previous, int(valueAt(state.load, previous, '545:79') - 1, '545:79')))
+  } else {}
+  const next = parentOf(now)
+  if (next !== null) {
+    state.load = x.wrote(53, put(state.load, next, int(valueAt(state.load, next, '546:52') + 1, '546:52')))
+  } else {}
   state.known = x.wrote(
     54,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '535:5'), { whose: now })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '547:5'), { whose: now })),
   )
   if (x.asked(55, same(now, Due$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(56, append(state.queue, satellite))
@@ -1498,14 +1546,14 @@ function give(x: ParentWork, satellite: NodeId, now: Whose): void {
 
 /**
  * Assigns a satellite to a parent that has not tried to reach it yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:540)
+ * (spec/satellite/parent.mu:552)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  placeBy(x, satellite, valueAt(state.prefers, satellite, '540:55'))
+  placeBy(x, satellite, valueAt(state.prefers, satellite, '552:55'))
 }
 
-/** spec/satellite/parent.mu:541 */
+/** spec/satellite/parent.mu:553 */
 function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
   give(x, satellite, Nobodys$({ kind: 'Nobodys' }))
@@ -1513,28 +1561,28 @@ function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): voi
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
   }
-  const parent = nextParent(x, valueAt(state.known, satellite, '547:22').tried, preferred)
+  const parent = nextParent(x, valueAt(state.known, satellite, '559:22').tried, preferred)
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(58, !valueAt(state.known, satellite, '550:16').gone)) {
+    if (x.asked(58, !valueAt(state.known, satellite, '562:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
       59,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '552:9'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '564:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:559) */
+/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:571) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
-  if (!x.asked(60, size(state.queue) > 0)) return // none is due to us
+  if (!x.asked(60, size(state.queue) > 0)) return // no satellite is waiting to be claimed
   if (x.asked(61, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '562:18')
+    const most = int(config.window - size(state.pending), '574:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
@@ -1549,24 +1597,24 @@ function claim(x: ParentWork): void {
 }
 
 /**
- * Applies a delivered claim, whose sequence number becomes the bond. The claimant then connects, unless its own configuration lacks
- * the satellite. (spec/satellite/parent.mu:579)
+ * Applies a delivered claim, whose sequence number becomes the epoch. The claimant then connects, unless its own configuration lacks
+ * the satellite. (spec/satellite/parent.mu:591)
  */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
-  // it is not due to that parent
+  // the satellite is not assigned to that parent
   if (!x.asked(65, same(whose(x, satellite), Due$({ kind: 'Due', parent: from2 })))) return
   state.known = x.wrote(
     66,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '581:5'), {
+      alter(valueAt(state.known, satellite, '593:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
   )
-  if (!x.asked(67, from2 === self)) return // it is another's
+  if (!x.asked(67, from2 === self)) return // the claim is another parent's
   x.cancel(stalled)
   if (x.asked(68, get(state.configured, satellite) === null)) {
     x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: here(x) }) }))
@@ -1581,14 +1629,14 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 }
 
 /**
- * Handles a satellite that refused a bond because it has `reached` a later sequence number. This ring is quorate and has delivered
- * no later claim, so that number is from a ring that no longer exists. The parents raise `lead` beyond it, and claim again.
- * (spec/satellite/parent.mu:595)
+ * Handles a satellite that refused an epoch because it has `reached` a later sequence number. This ring is quorate and has delivered
+ * no later claim, so that number is from a ring that no longer exists. The parents raise `ringOffset` beyond it, and claim again.
+ * (spec/satellite/parent.mu:607)
  */
 function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
   if (x.asked(71, !earlier(reached, here(x)))) {
-    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '596:47') - state.ring.seq, '596:47'))
+    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '608:47') - state.ring.seq, '608:47'))
   }
   state.at = x.wrote(73, here(x))
   if (x.asked(74, get(state.sessions, satellite) !== null)) {
@@ -1600,7 +1648,7 @@ function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
 
 /**
  * Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
- * (spec/satellite/parent.mu:604)
+ * (spec/satellite/parent.mu:616)
  */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1614,35 +1662,33 @@ function settled(x: ParentWork, satellite: NodeId): void {
 }
 
 /**
- * Applies a delivered `Binds`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has
- * restarted, was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:612)
+ * Applies a delivered `Bind`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has restarted,
+ * was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:624)
  */
-function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
+function bound(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, handshake: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '613:17')
-  let born: Place | null = null as Place | null
-  let back: number = arrival.resumes ? uncounted : 0
+  const prior = valueAt(state.known, satellite, '625:17')
+  let firstEpoch: Place | null = null as Place | null
+  let acknowledged: number = handshake.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
-  const debt = arrival.debt
-  if (debt !== null) {
-    born = debt.born
-    back = debt.settled
-    changes = debt.changes
-  } else {
-    // it is of an earlier version
-  }
-  const anew = arrival.life !== prior.life || !same(born, prior.born)
-  const doubt = arrival.resumes && (anew || back > prior.told)
-  const told: number = anew || doubt ? back : prior.told
-  let own: SortedSet<GroupPid> = arrival.own
+  const outbox = handshake.debt
+  if (outbox !== null) {
+    firstEpoch = outbox.born
+    acknowledged = outbox.settled
+    changes = outbox.changes
+  } else {}
+  const restarted = handshake.life !== prior.life || !same(firstEpoch, prior.born)
+  const aheadOfTable = handshake.resumes && (restarted || acknowledged > prior.told)
+  const deliveredUpTo: number = restarted || aheadOfTable ? acknowledged : prior.told
+  let processes: SortedSet<GroupPid> = handshake.own
   for (const change of changes.items) {
-    if (x.asked(78, change.number <= told)) {
-      own = changed(own, change.payload)
+    if (x.asked(78, change.number <= deliveredUpTo)) {
+      processes = changed(processes, change.payload)
     }
   }
-  if (x.asked(79, anew || doubt || prior.gone)) {
+  if (x.asked(79, restarted || aheadOfTable || prior.gone)) {
     dismiss(x, satellite)
-    for (const p of own.items) {
+    for (const p of processes.items) {
       tell(x, satellite, ProcJoin$({ kind: 'ProcJoin', group: p.group, pid: p.pid }), 0)
     }
   }
@@ -1652,27 +1698,27 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
       state.known,
       satellite,
       Known$({
-        whose: Held$({ kind: 'Held', parent, bond }),
+        whose: Held$({ kind: 'Held', parent, bond: epoch }),
         tried: emptySet<NodeId>(),
-        life: arrival.life,
-        told,
-        own: valueAt(state.known, satellite, '642:12').own,
+        life: handshake.life,
+        told: deliveredUpTo,
+        own: valueAt(state.known, satellite, '652:12').own,
         gone: false,
-        born,
+        born: firstEpoch,
       }),
     ),
   )
   x.emit(Adopted$({ kind: 'Adopted', satellite, parent }))
   settled(x, satellite)
-  const missed = doubt || prior.gone && size(union(own, arrival.own)) !== 0
+  const missed = aheadOfTable || prior.gone && size(union(processes, handshake.own)) !== 0
   if (x.asked(81, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '651:31'))) {
+  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '661:31'))) {
     if (x.asked(83, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(84, int(state.found + 1, '653:16'))
+    state.found = x.wrote(84, int(state.found + 1, '663:16'))
   }
   if (x.asked(85, has(state.drained, parent))) {
     moveOnAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
@@ -1681,30 +1727,30 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
 
 /**
  * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
- * (spec/satellite/parent.mu:661)
+ * (spec/satellite/parent.mu:671)
  */
-function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
+function hearSaying(x: ParentWork, satellite: NodeId, incarnation: number, numbered: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
-  if (!x.asked(86, k.life === life && !k.gone)) return // of another life, or of one that is gone
-  // it was told already
-  if (!x.asked(87, saying.number === int(k.told + 1, '664:27') || k.told === uncounted)) return
+  if (!x.asked(86, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
+  // the message is not the next in sequence
+  if (!x.asked(87, numbered.number === int(k.told + 1, '674:29') || k.told === uncounted)) return
   state.known = x.wrote(
     88,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '665:5'), { told: saying.number })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '675:5'), { told: numbered.number })),
   )
-  tell(x, satellite, saying.payload, saying.number)
+  tell(x, satellite, numbered.payload, numbered.number)
 }
 
-/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:670) */
+/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:680) */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '671:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '681:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:675) */
+/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:685) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(89, get(state.sessions, satellite) !== null)) {
@@ -1715,32 +1761,35 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:684 */
+/**
+ * Schedules a retry of the absent satellites, if this parent has the lowest id.
+ * (spec/satellite/parent.mu:693)
+ */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(90, self === min(keysOf(state.reports), '685:16') && !has(state.armed, again))) {
+  if (x.asked(90, self === min(keysOf(state.reports), '694:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
 /**
  * Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
- * (spec/satellite/parent.mu:706)
+ * (spec/satellite/parent.mu:715)
  */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
-  // it has a parent, or is not listed
+  // the satellite has a parent, or is not listed
   if (!x.asked(
     91,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '708:31'))
+  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '717:31'))
   state.known = x.wrote(
     92,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '709:5'), {
+      alter(valueAt(state.known, satellite, '718:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1748,7 +1797,10 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:724 */
+/**
+ * Stores the reloaded list of satellites, and notes those that the reload removed.
+ * (spec/satellite/parent.mu:732)
+ */
 function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
   state.unlisted = x.wrote(93, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
@@ -1757,7 +1809,7 @@ function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): voi
 
 /**
  * Multicasts the differences between the local configuration and the replicated table. Only a reload removes a satellite, so a
- * parent that starts with an old file removes none. (spec/satellite/parent.mu:731)
+ * parent that starts with an old file removes none. (spec/satellite/parent.mu:739)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1779,17 +1831,20 @@ function announce(x: ParentWork): void {
 }
 
 /**
- * Corrects a `Lists` or `Unlists` of this parent that another reload made obsolete before it was delivered.
- * (spec/satellite/parent.mu:742)
+ * Corrects an `AddSatellites` or `RemoveSatellites` of this parent that another reload made obsolete before it was delivered.
+ * (spec/satellite/parent.mu:750)
  */
 function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(99, size(satellites) !== 0)) return // our word still holds
+  if (!x.asked(99, size(satellites) !== 0)) return // the announcement is still valid
   state.unlisted = x.wrote(100, without(union(state.unlisted, satellites), keysOf(state.configured)))
   announce(x)
 }
 
-/** spec/satellite/parent.mu:748 */
+/**
+ * Sets a satellite's preferred parents. A new satellite is added to the table and assigned.
+ * (spec/satellite/parent.mu:757)
+ */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
   state.prefers = x.wrote(101, put(state.prefers, satellite, parents))
@@ -1798,17 +1853,17 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:755 */
+/** Releases a satellite, and removes it from the table. (spec/satellite/parent.mu:765) */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(104, get(state.known, satellite) !== null)) return // another parent said so first
+  if (!x.asked(104, get(state.known, satellite) !== null)) return // the satellite was already removed
   free(x, satellite)
   state.known = x.wrote(105, dropKeys(state.known, setOf<NodeId>([satellite])))
   state.prefers = x.wrote(106, dropKeys(state.prefers, setOf<NodeId>([satellite])))
   state.unlisted = x.wrote(107, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:773 */
+/** Refuses all local commands that still await their delivery. (spec/satellite/parent.mu:784) */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1824,20 +1879,20 @@ function abandonRequests(x: ParentWork): void {
 
 /**
  * Applies an operator's command on every parent. The parent that received the command answers it.
- * (spec/satellite/parent.mu:781)
+ * (spec/satellite/parent.mu:792)
  */
-function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
+function steer(x: ParentWork, request: number, command: Steering, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
-  let refusal: string | null = objection(steering, state.known, room(x), state.drained, keysOf(state.reports))
+  let refusal: string | null = objection(command, state.known, room(x), state.drained, keysOf(state.reports))
   if (x.asked(109, refusal === null)) {
-    if (steering.kind === 'MoveSatellite') {
-      const { satellite: s, parent } = steering
+    if (command.kind === 'MoveSatellite') {
+      const { satellite: s, parent } = command
       if (x.asked(110, parentOf(whose(x, s)) !== parent)) {
         move(x, s, parent)
       }
-    } else if (steering.kind === 'DrainParent') {
-      const { parent: parent2 } = steering
+    } else if (command.kind === 'DrainParent') {
+      const { parent: parent2 } = command
       state.drained = x.wrote(111, union(state.drained, setOf<NodeId>([parent2])))
       for (const [s2, k] of pairs(state.known)) {
         if (x.asked(112, parentOf(k.whose) === parent2)) {
@@ -1847,8 +1902,8 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
       if (x.asked(113, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
         refusal = 'the other parents have no room for all of its satellites'
       }
-    } else if (steering.kind === 'UndrainParent') {
-      const { parent: parent3 } = steering
+    } else if (command.kind === 'UndrainParent') {
+      const { parent: parent3 } = command
       state.drained = x.wrote(114, without(state.drained, setOf<NodeId>([parent3])))
     } else {
       for (const s4 of keysOf(state.known).items) {
@@ -1856,36 +1911,37 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
       }
     }
   }
-  if (!x.asked(115, from2 === self && has(state.requests, request))) return // another node was asked
+  // the command is not awaited on this node
+  if (!x.asked(115, from2 === self && has(state.requests, request))) return
   state.requests = x.wrote(116, without(state.requests, setOf<number>([request])))
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '802:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '813:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
 }
 
 /**
- * Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `bound` moves it later if its
- * parent is drained. (spec/satellite/parent.mu:807)
+ * Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `applyBind` moves it later if
+ * its parent is drained. (spec/satellite/parent.mu:818)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   moveOnAmong(x, satellite, takers(x))
 }
 
-/** spec/satellite/parent.mu:808 */
+/** spec/satellite/parent.mu:819 */
 function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(117, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
+  if (!x.asked(117, whose(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
   if (!x.asked(118, parentOf(whose(x, satellite)) !== null)) return // it is absent
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    // it is best where it is
-    if (!x.asked(119, better(room(x), parents, valueAt(state.prefers, satellite, '811:34'), holder) !== null)) return
-    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '811:34'), holder)
+    // there is no better parent
+    if (!x.asked(119, better(room(x), parents, valueAt(state.prefers, satellite, '822:34'), holder) !== null)) return
+    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '822:34'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {}
@@ -1893,8 +1949,8 @@ function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId
 }
 
 /**
- * Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `parting`).
- * (spec/satellite/parent.mu:816)
+ * Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `handingOver`).
+ * (spec/satellite/parent.mu:827)
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
@@ -1908,13 +1964,13 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
 /**
  * Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
  * parents generate. A satellite that joins a new group first receives that group's membership.
- * (spec/satellite/parent.mu:828)
+ * (spec/satellite/parent.mu:837)
  */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '829:15').own
-  const own = changed(was, payload)
-  if (x.asked(122, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
+  const was = valueAt(state.known, satellite, '838:15').own
+  const processes = changed(was, payload)
+  if (x.asked(122, isChange(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
     keep(
       x,
       Introduced$({
@@ -1922,14 +1978,17 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
         satellite,
         ring: state.ring,
         members: state.members,
-        processes: processesIn(state.directory, groupsOf(own)),
+        processes: processesIn(state.directory, groupsOf(processes)),
       }),
       state.open,
     )
   }
-  state.known = x.wrote(123, put(state.known, satellite, alter(valueAt(state.known, satellite, '834:5'), { own })))
-  state.directory = x.wrote(124, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '836:35').born : null
+  state.known = x.wrote(
+    123,
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '843:5'), { own: processes })),
+  )
+  state.directory = x.wrote(124, withOwn(state.directory, satellite, processes))
+  const senderEpoch = number2 > 0 ? valueAt(state.known, satellite, '845:42').born : null
   keep(
     x,
     Said$({
@@ -1937,29 +1996,32 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       payload,
       from: satellite,
       number: number2,
-      born: life,
+      born: senderEpoch,
       audience: audience(x, payload, satellite),
     }),
     state.open,
   )
-  if (life !== null) {
-    const stamp = Stamp$({ born: life, number: number2 })
-    // it was delivered here on another ring
-    if (!x.asked(125, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
-    state.delivered = x.wrote(126, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
+  if (senderEpoch !== null) {
+    const messageId = Stamp$({ born: senderEpoch, number: number2 })
+    // the message was delivered here on another ring
+    if (!x.asked(125, !isRepeated(get(state.delivered, satellite), messageId, payload))) return
+    state.delivered = x.wrote(
+      126,
+      put(state.delivered, satellite, furthest(get(state.delivered, satellite), messageId)),
+    )
   } else {}
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
 /**
  * Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
- * (spec/satellite/parent.mu:883)
+ * (spec/satellite/parent.mu:892)
  */
 function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
-  if (!x.asked(127, isHeard(x, payload, from2))) return // no satellite is to hear it
+  if (!x.asked(127, isHeard(x, payload, from2))) return // no satellite is a recipient
   forget(x)
-  state.dropped = x.wrote(128, alter(here(x), { index: int(state.index + 1, '886:37') }))
+  state.dropped = x.wrote(128, alter(here(x), { index: int(state.index + 1, '895:37') }))
   if (x.asked(129, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
@@ -1967,14 +2029,14 @@ function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:892) */
+/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:901) */
 function lapse(x: ParentWork): void {
   const { state } = x
   forget(x)
   state.lapsed = x.wrote(130, here(x))
 }
 
-/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:898) */
+/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:907) */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1988,31 +2050,31 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
 }
 
 /**
- * Logs an event under a new sequence number, and forwards it to those of the satellites `now` that it concerns.
- * (spec/satellite/parent.mu:932)
+ * Logs an event under a new sequence number, and forwards it to those of the `satellites` that it concerns.
+ * (spec/satellite/parent.mu:940)
  */
-function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
+function keep(x: ParentWork, event: News, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(134, int(state.index + 1, '933:14'))
+  state.index = x.wrote(134, int(state.index + 1, '941:14'))
   state.at = x.wrote(135, here(x))
-  const entry = Entry$({ place: state.at, news: what })
+  const entry = Entry$({ place: state.at, news: event })
   record(x, entry)
-  hand(x, entry, now)
-  // all have a place that is still kept
-  if (!x.asked(136, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '938:37') >= config.weight)) return
-  x.send(Mark$({ kind: 'Mark', place: state.at }), now)
+  hand(x, entry, satellites)
+  // no watermark is due yet
+  if (!x.asked(136, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '946:37') >= config.weight)) return
+  x.send(Mark$({ kind: 'Mark', place: state.at }), satellites)
   state.unmarked = x.wrote(137, 0)
   state.unmarkedWeight = x.wrote(138, 0)
 }
 
-/** Appends an entry to the log. (spec/satellite/parent.mu:944) */
+/** Appends an entry to the log. (spec/satellite/parent.mu:952) */
 function record(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
   state.news = x.wrote(139, append(state.news, entry))
-  state.weight = x.wrote(140, int(state.weight + bytes, '947:15'))
-  state.unmarked = x.wrote(141, int(state.unmarked + 1, '948:17'))
-  state.unmarkedWeight = x.wrote(142, int(state.unmarkedWeight + bytes, '949:23'))
+  state.weight = x.wrote(140, int(state.weight + bytes, '955:15'))
+  state.unmarked = x.wrote(141, int(state.unmarked + 1, '956:17'))
+  state.unmarkedWeight = x.wrote(142, int(state.unmarkedWeight + bytes, '957:23'))
   if (x.asked(143, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
@@ -2020,29 +2082,29 @@ function record(x: ParentWork, entry: Entry): void {
 
 /**
  * Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
- * (spec/satellite/parent.mu:953)
+ * (spec/satellite/parent.mu:961)
  */
 function trim(x: ParentWork): void {
   const { config, state } = x
-  const most = int(config.history - div(config.history, 16, '954:33'), '954:16')
-  const heaviest = int(config.weight - div(config.weight, 16, '955:36'), '955:20')
+  const most = int(config.history - div(config.history, 16, '962:33'), '962:16')
+  const heaviest = int(config.weight - div(config.weight, 16, '963:36'), '963:20')
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
     144,
-    int(old + 1, '958:11') < size(state.news) && (int(size(state.news) - old, '958:37') > most || rest > heaviest),
+    int(old + 1, '966:11') < size(state.news) && (int(size(state.news) - old, '966:37') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, '958:5')
-    rest = int(rest - weightOf(itemAt(state.news, old, '959:31').news), '959:15')
-    old = int(old + 1, '960:14')
+    round(turn, 100000, '966:5')
+    rest = int(rest - weightOf(itemAt(state.news, old, '967:31').news), '967:15')
+    old = int(old + 1, '968:14')
   }
-  if (!x.asked(145, old > 0)) return // the latest is always kept
+  if (!x.asked(145, old > 0)) return // the newest entry is never dropped
   state.weight = x.wrote(146, rest)
-  state.dropped = x.wrote(147, itemAt(state.news, int(old - 1, '964:21'), '964:16').place)
+  state.dropped = x.wrote(147, itemAt(state.news, int(old - 1, '972:21'), '972:16').place)
   state.news = x.wrote(148, drop(state.news, old))
 }
 
-/** Discards the log. (spec/satellite/parent.mu:968) */
+/** Discards the log. (spec/satellite/parent.mu:976) */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(149, List.of<Entry>())
@@ -2051,41 +2113,42 @@ function forget(x: ParentWork): void {
   state.unmarkedWeight = x.wrote(152, 0)
 }
 
-/** Sends a log entry to those of the satellites `whom` that it concerns. (spec/satellite/parent.mu:976) */
-function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
+/** Sends a log entry to those of the `satellites` that it concerns. (spec/satellite/parent.mu:984) */
+function hand(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
   if (it.kind === 'Said') {
-    const { payload, from: from2, number: number2, born: life, audience: all } = it
-    let there: SortedSet<NodeId> = size(all) < size(whom) ? intersect(all, whom) : intersect(whom, all)
+    const { payload, from: from2, number: number2, born: senderEpoch, audience: all } = it
+    let recipients: SortedSet<NodeId> = size(all) < size(satellites)
+      ? intersect(all, satellites)
+      : intersect(satellites, all)
     matched: {
-      if (life !== null) {
-        if (x.asked(153, meets(there, state.stamping))) {
+      if (senderEpoch !== null) {
+        if (x.asked(153, meets(recipients, state.stamping))) {
           x.send(
             Relayed$({
               kind: 'Relayed',
               place: entry.place,
               payload,
               from: from2,
-              stamp: Stamp$({ born: life, number: number2 }),
+              stamp: Stamp$({ born: senderEpoch, number: number2 }),
             }),
-            intersect(there, state.stamping),
+            intersect(recipients, state.stamping),
           )
-          there = without(there, state.stamping)
+          recipients = without(recipients, state.stamping)
           break matched
         }
       }
       {
-        // it goes without a stamp
         break matched
       }
     }
-    if (x.asked(154, size(there) !== 0)) {
-      x.send(Down$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), there)
+    if (x.asked(154, size(recipients) !== 0)) {
+      x.send(Down$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), recipients)
     }
   } else if (it.kind === 'Installed') {
     const { ring: theirs, members: all2, directory: listing } = it
-    for (const [groups, alike] of pairs(byGroups(listing, whom))) {
+    for (const [groups, sameGroups] of pairs(byGroups(listing, satellites))) {
       x.send(
         Roster$({
           kind: 'Roster',
@@ -2096,12 +2159,12 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
           told: 0,
           gap: false,
         }),
-        alike,
+        sameGroups,
       )
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(155, has(whom, satellite))) {
+    if (x.asked(155, has(satellites, satellite))) {
       x.send(
         Roster$({ kind: 'Roster', place: entry.place, ring: theirs2, members: all3, processes, told: 0, gap: false }),
         satellite,
@@ -2110,11 +2173,11 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1040) */
+/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1041) */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.parting = x.wrote(156, without(state.parting, setOf<NodeId>([satellite])))
-  if (!x.asked(157, get(state.sessions, satellite) !== null)) return // it is not ours
+  if (!x.asked(157, get(state.sessions, satellite) !== null)) return // the satellite has no session here
   const session = get(state.sessions, satellite)
   if (session !== null) {
     close(x, satellite)
@@ -2122,7 +2185,7 @@ function lose(x: ParentWork, satellite: NodeId): void {
   } else {}
 }
 
-/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1047) */
+/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1048) */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
@@ -2130,7 +2193,7 @@ function release(x: ParentWork, satellite: NodeId): void {
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** Removes a session from the local state. (spec/satellite/parent.mu:1053) */
+/** Removes a session from the local state. (spec/satellite/parent.mu:1054) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(159, has(state.open, satellite))) {
@@ -2143,14 +2206,17 @@ function close(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
- * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1062)
+ * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1063)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '1063:16').last
-  const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(163, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1065:45'), '1065:40').place, last2))) {
-    for (const entry of drop(state.news, had).items) {
+  const last2 = valueAt(state.sessions, satellite, '1064:16').last
+  const received = countUpTo(state.news, last2 ?? state.at)
+  if (x.asked(
+    163,
+    !missed && received > 0 && same(itemAt(state.news, int(received - 1, '1066:50'), '1066:45').place, last2),
+  )) {
+    for (const entry of drop(state.news, received).items) {
       if (x.asked(164, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
       }
@@ -2165,10 +2231,10 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1078) */
+/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1080) */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1079:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1081:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -2176,51 +2242,51 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '1080:70').told,
+      told: valueAt(state.known, satellite, '1082:70').told,
       gap,
     }),
     satellite,
   )
 }
 
-/** The current sequence number. (spec/satellite/parent.mu:199) */
+/** The current sequence number. (spec/satellite/parent.mu:212) */
 function here(x: ParentReading): Place {
   const { state } = x
   return Place$({ ring: leading(x), index: state.index, part: state.part })
 }
 
 /**
- * The ring id with `lead` added. Without a lead it returns `ring` itself, so that stored `Place`s share one value.
- * (spec/satellite/parent.mu:201)
+ * The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
+ * (spec/satellite/parent.mu:214)
  */
 function leading({ state }: ParentReading): Ring {
-  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '201:69') })
+  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '214:69') })
 }
 
 /**
  * Whether counting the current delivery would make this parent's index differ from those of other members.
- * (spec/satellite/parent.mu:203)
+ * (spec/satellite/parent.mu:216)
  */
 function uneven({ state }: ParentReading): boolean {
   return state.straggling && state.index >= 0
 }
 
-/** The sequence number of the newest log entry. (spec/satellite/parent.mu:205) */
+/** The sequence number of the newest log entry. (spec/satellite/parent.mu:218) */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '205:56').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '218:56').place
 }
 
-/** spec/satellite/parent.mu:206 */
+/** The owner of a satellite. A satellite that is not in the table has none. (spec/satellite/parent.mu:220) */
 function whose({ state }: ParentReading, satellite: NodeId): Whose {
   return (get(state.known, satellite) ?? unknown_()).whose
 }
 
-/** spec/satellite/parent.mu:207 */
+/** The load and capacity of each parent. (spec/satellite/parent.mu:222) */
 function room({ state }: ParentReading): Room {
   return Room$({ load: state.load, capacity: state.capacity })
 }
 
-/** The parents that accept satellites. (spec/satellite/parent.mu:209) */
+/** The parents that accept satellites. (spec/satellite/parent.mu:224) */
 function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
@@ -2228,15 +2294,15 @@ function takers({ state }: ParentReading): SortedSet<NodeId> {
 /**
  * The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
  * otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
- * (spec/satellite/parent.mu:212)
+ * (spec/satellite/parent.mu:227)
  */
 function reserves({ state }: ParentReading): SortedSet<NodeId> {
-  return size(state.drained) !== 0 && pairs(state.reports).every(([p, stance]) => knowsLastResort(p, stance))
+  return size(state.drained) !== 0 && pairs(state.reports).every(([p, summary]) => knowsLastResort(p, summary))
     ? intersect(keysOf(state.capacity), state.drained)
     : emptySet<NodeId>()
 }
 
-/** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent.mu:215) */
+/** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent.mu:230) */
 function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<NodeId>): NodeId | null {
   const parent = choice(room(x), without(takers(x), tried), preferred)
   if (parent === null) return choice(room(x), without(reserves(x), tried), preferred)
@@ -2245,12 +2311,12 @@ function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<
 
 /**
  * A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
- * (spec/satellite/parent.mu:353)
+ * (spec/satellite/parent.mu:369)
  */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '354:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '370:68').keeps, satellite)) {
       return was
     }
   }
@@ -2261,23 +2327,23 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
 
 /**
  * The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
- * (spec/satellite/parent.mu:359)
+ * (spec/satellite/parent.mu:375)
  */
 function quorum({ state }: ParentReading): boolean {
-  return state.reports.values.every(stance => stance.quorate)
+  return state.reports.values.every(summary => summary.quorate)
 }
 
-/** Whether the parent has claimed or holds the satellite under this bond. (spec/satellite/parent.mu:522) */
-function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
+/** Whether the parent has claimed or holds the satellite under this epoch. (spec/satellite/parent.mu:540) */
+function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Place): boolean {
   return has(
-    setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
+    setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond: epoch }), Held$({ kind: 'Held', parent, bond: epoch })]),
     whose(x, satellite),
   )
 }
 
 /**
  * The recipients of a message: its sender, and the nodes that have a process in its group.
- * (spec/satellite/parent.mu:924)
+ * (spec/satellite/parent.mu:932)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -2285,7 +2351,7 @@ function audience({ state }: ParentReading, payload: Payload, from2: NodeId): So
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:929) */
+/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:937) */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2317,254 +2383,254 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 240, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 241, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
-  /* 2 */ { kind: 'assign', file, line: 242, column: 5, text: 'round := index', field: 'round' },
-  /* 3 */ { kind: 'assign', file, line: 243, column: 5, text: 'offered := None', field: 'offered' },
-  /* 4 */ { kind: 'assign', file, line: 244, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 5 */ { kind: 'assign', file, line: 245, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 6 */ { kind: 'assign', file, line: 246, column: 5, text: 'source := None', field: 'source' },
-  /* 7 */ { kind: 'assign', file, line: 247, column: 5, text: 'incoming := nothing', field: 'incoming' },
-  /* 8 */ { kind: 'assign', file, line: 262, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
-  /* 9 */ { kind: 'when', file, line: 311, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
-  /* 10 */ { kind: 'if', file, line: 313, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 11 */ { kind: 'assign', file, line: 316, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 12 */ { kind: 'when', file, line: 317, column: 12, text: 'best == self', reason: 'another one knows best' },
-  /* 13 */ { kind: 'if', file, line: 328, column: 8, text: 'index < 0' },
-  /* 14 */ { kind: 'assign', file, line: 328, column: 20, text: 'index := 0', field: 'index' },
-  /* 15 */ { kind: 'if', file, line: 329, column: 8, text: 'not ending' },
-  /* 16 */ { kind: 'assign', file, line: 330, column: 7, text: 'alike := {}', field: 'alike' },
-  /* 17 */ { kind: 'assign', file, line: 331, column: 7, text: 'part := None', field: 'part' },
-  /* 18 */ { kind: 'if', file, line: 333, column: 8, text: 'quorum()' },
-  /* 19 */ { kind: 'assign', file, line: 333, column: 19, text: 'lead := max({ stance.lead for _, stance in reports } + { lead })', field: 'lead' },
-  /* 20 */ { kind: 'if', file, line: 335, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 21 */ { kind: 'assign', file, line: 337, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 22 */ { kind: 'if', file, line: 343, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
-  /* 23 */ { kind: 'assign', file, line: 346, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 24 */ { kind: 'assign', file, line: 347, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 25 */ { kind: 'assign', file, line: 348, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 26 */ { kind: 'if', file, line: 349, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'when', file, line: 362, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
-  /* 28 */ { kind: 'assign', file, line: 363, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 29 */ { kind: 'when', file, line: 369, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
-  /* 30 */ { kind: 'if', file, line: 370, column: 8, text: 'older == {}' },
-  /* 31 */ { kind: 'assign', file, line: 374, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 32 */ { kind: 'assign', file, line: 381, column: 5, text: 'become Acting', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 385, column: 5, text: 'intact := true', field: 'intact' },
-  /* 34 */ { kind: 'assign', file, line: 386, column: 5, text: 'lapsed := None', field: 'lapsed' },
-  /* 35 */ { kind: 'assign', file, line: 387, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
-  /* 36 */ { kind: 'assign', file, line: 388, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 37 */ { kind: 'if', file, line: 390, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 38 */ { kind: 'if', file, line: 393, column: 8, text: 'whole' },
-  /* 39 */ { kind: 'if', file, line: 397, column: 8, text: 'not whole' },
-  /* 40 */ { kind: 'assign', file, line: 402, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 41 */ { kind: 'if', file, line: 404, column: 12, text: 'parent == self and s not in open' },
-  /* 42 */ { kind: 'where', file, line: 410, column: 34, text: 'known[s].tried == {} and s not in members' },
-  /* 43 */ { kind: 'if', file, line: 415, column: 10, text: 'k.whose == Nobodys' },
-  /* 44 */ { kind: 'if', file, line: 417, column: 12, text: 'k.tried == {}' },
-  /* 45 */ { kind: 'if', file, line: 421, column: 8, text: 'reserves() != {}' },
-  /* 46 */ { kind: 'if', file, line: 423, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
-  /* 47 */ { kind: 'assign', file, line: 433, column: 5, text: 'become Idle', field: 'phase' },
-  /* 48 */ { kind: 'assign', file, line: 434, column: 5, text: 'intact := false', field: 'intact' },
-  /* 49 */ { kind: 'assign', file, line: 436, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 50 */ { kind: 'when', file, line: 469, column: 10, text: 'was != now', reason: 'they know' },
-  /* 51 */ { kind: 'assign', file, line: 474, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 52 */ { kind: 'assign', file, line: 528, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 53 */ { kind: 'assign', file, line: 532, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 54 */ { kind: 'assign', file, line: 535, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 55 */ { kind: 'if', file, line: 536, column: 8, text: 'now == Due(self)' },
-  /* 56 */ { kind: 'assign', file, line: 536, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 57 */ { kind: 'if', file, line: 543, column: 8, text: 'satellite in members' },
-  /* 58 */ { kind: 'if', file, line: 550, column: 12, text: 'not known[satellite].gone' },
-  /* 59 */ { kind: 'assign', file, line: 552, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 60 */ { kind: 'when', file, line: 560, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 61 */ { kind: 'if', file, line: 561, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 62 */ { kind: 'assign', file, line: 564, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 63 */ { kind: 'assign', file, line: 565, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 64 */ { kind: 'if', file, line: 569, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 65 */ { kind: 'when', file, line: 580, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 66 */ { kind: 'assign', file, line: 581, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 67 */ { kind: 'when', file, line: 582, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 68 */ { kind: 'if', file, line: 584, column: 8, text: 'get(configured, satellite) == None' },
-  /* 69 */ { kind: 'assign', file, line: 587, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 70 */ { kind: 'assign', file, line: 588, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 71 */ { kind: 'if', file, line: 596, column: 8, text: 'not earlier(reached, here())' },
-  /* 72 */ { kind: 'assign', file, line: 596, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 73 */ { kind: 'assign', file, line: 597, column: 5, text: 'at := here()', field: 'at' },
-  /* 74 */ { kind: 'if', file, line: 598, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 75 */ { kind: 'if', file, line: 605, column: 8, text: 'satellite in pending' },
-  /* 76 */ { kind: 'assign', file, line: 606, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 77 */ { kind: 'if', file, line: 607, column: 8, text: 'satellite in parting' },
-  /* 78 */ { kind: 'if', file, line: 631, column: 10, text: 'change.number <= told' },
-  /* 79 */ { kind: 'if', file, line: 633, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 80 */ { kind: 'assign', file, line: 637, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
-  /* 81 */ { kind: 'if', file, line: 650, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 82 */ { kind: 'if', file, line: 651, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 83 */ { kind: 'if', file, line: 652, column: 10, text: 'found == 0' },
-  /* 84 */ { kind: 'assign', file, line: 653, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 85 */ { kind: 'if', file, line: 655, column: 8, text: 'parent in drained' },
-  /* 86 */ { kind: 'when', file, line: 663, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 87 */ { kind: 'when', file, line: 664, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 88 */ { kind: 'assign', file, line: 665, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 89 */ { kind: 'if', file, line: 676, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 90 */ { kind: 'if', file, line: 685, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 91 */ { kind: 'when', file, line: 707, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 92 */ { kind: 'assign', file, line: 709, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
-  /* 93 */ { kind: 'assign', file, line: 725, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 94 */ { kind: 'assign', file, line: 726, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 95 */ { kind: 'assign', file, line: 732, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 96 */ { kind: 'if', file, line: 735, column: 10, text: 'some != {}' },
-  /* 97 */ { kind: 'if', file, line: 737, column: 8, text: 'unlisted != {}' },
-  /* 98 */ { kind: 'if', file, line: 738, column: 8, text: 'offered != Some(config.parents)' },
-  /* 99 */ { kind: 'when', file, line: 743, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
-  /* 100 */ { kind: 'assign', file, line: 744, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 101 */ { kind: 'assign', file, line: 749, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 102 */ { kind: 'when', file, line: 750, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 103 */ { kind: 'assign', file, line: 751, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 104 */ { kind: 'when', file, line: 756, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 105 */ { kind: 'assign', file, line: 758, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 106 */ { kind: 'assign', file, line: 759, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 107 */ { kind: 'assign', file, line: 760, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 108 */ { kind: 'assign', file, line: 777, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 109 */ { kind: 'if', file, line: 784, column: 8, text: 'refusal == None' },
-  /* 110 */ { kind: 'if', file, line: 786, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 111 */ { kind: 'assign', file, line: 788, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 112 */ { kind: 'if', file, line: 790, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 113 */ { kind: 'if', file, line: 792, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 114 */ { kind: 'assign', file, line: 796, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 115 */ { kind: 'when', file, line: 800, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 116 */ { kind: 'assign', file, line: 801, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 117 */ { kind: 'when', file, line: 809, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 118 */ { kind: 'when', file, line: 810, column: 10, text: 'parentOf(whose(satellite)) is Some(holder)', reason: 'it is absent' },
-  /* 119 */ { kind: 'when', file, line: 811, column: 10, text: 'better(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'it is best where it is' },
-  /* 120 */ { kind: 'if', file, line: 817, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 121 */ { kind: 'assign', file, line: 819, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 122 */ { kind: 'if', file, line: 831, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 123 */ { kind: 'assign', file, line: 834, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 124 */ { kind: 'assign', file, line: 835, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 125 */ { kind: 'when', file, line: 840, column: 12, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 126 */ { kind: 'assign', file, line: 841, column: 7, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 127 */ { kind: 'when', file, line: 884, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 128 */ { kind: 'assign', file, line: 886, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 129 */ { kind: 'if', file, line: 887, column: 8, text: 'phase == Acting' },
-  /* 130 */ { kind: 'assign', file, line: 894, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
-  /* 131 */ { kind: 'assign', file, line: 900, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 132 */ { kind: 'if', file, line: 901, column: 15, text: 'isChange(payload)' },
-  /* 133 */ { kind: 'assign', file, line: 902, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 134 */ { kind: 'assign', file, line: 933, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 135 */ { kind: 'assign', file, line: 934, column: 5, text: 'at := here()', field: 'at' },
-  /* 136 */ { kind: 'when', file, line: 938, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 137 */ { kind: 'assign', file, line: 940, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 138 */ { kind: 'assign', file, line: 941, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 139 */ { kind: 'assign', file, line: 946, column: 5, text: 'news := append(news, entry)', field: 'news' },
-  /* 140 */ { kind: 'assign', file, line: 947, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 141 */ { kind: 'assign', file, line: 948, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 142 */ { kind: 'assign', file, line: 949, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 143 */ { kind: 'if', file, line: 950, column: 8, text: 'size(news) > config.history or weight > config.weight' },
-  /* 144 */ { kind: 'while', file, line: 958, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
-  /* 145 */ { kind: 'when', file, line: 962, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
-  /* 146 */ { kind: 'assign', file, line: 963, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 147 */ { kind: 'assign', file, line: 964, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
-  /* 148 */ { kind: 'assign', file, line: 965, column: 5, text: 'news := drop(news, old)', field: 'news' },
-  /* 149 */ { kind: 'assign', file, line: 969, column: 5, text: 'news := []', field: 'news' },
-  /* 150 */ { kind: 'assign', file, line: 970, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 151 */ { kind: 'assign', file, line: 971, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 152 */ { kind: 'assign', file, line: 972, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 153 */ { kind: 'where', file, line: 981, column: 28, text: 'there meets stamping' },
-  /* 154 */ { kind: 'if', file, line: 987, column: 12, text: 'there != {}' },
-  /* 155 */ { kind: 'if', file, line: 997, column: 59, text: 'satellite in whom' },
-  /* 156 */ { kind: 'assign', file, line: 1041, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 157 */ { kind: 'when', file, line: 1042, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'it is not ours' },
-  /* 158 */ { kind: 'assign', file, line: 1049, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 159 */ { kind: 'if', file, line: 1054, column: 8, text: 'satellite in open' },
-  /* 160 */ { kind: 'assign', file, line: 1055, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 161 */ { kind: 'assign', file, line: 1056, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 162 */ { kind: 'assign', file, line: 1057, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 163 */ { kind: 'if', file, line: 1065, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 164 */ { kind: 'if', file, line: 1067, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 165 */ { kind: 'if', file, line: 1070, column: 10, text: 'lead > 0' },
-  /* 166 */ { kind: 'assign', file, line: 1074, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 167 */ { kind: 'assign', file, line: 223, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
-  /* 168 */ { kind: 'assign', file, line: 224, column: 5, text: 'part := first(alike)', field: 'part' },
-  /* 169 */ { kind: 'assign', file, line: 225, column: 5, text: 'ending := true', field: 'ending' },
-  /* 170 */ { kind: 'assign', file, line: 227, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 171 */ { kind: 'assign', file, line: 229, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 172 */ { kind: 'assign', file, line: 230, column: 5, text: 'members := all', field: 'members' },
-  /* 173 */ { kind: 'assign', file, line: 231, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 174 */ { kind: 'assign', file, line: 232, column: 5, text: 'ending := false', field: 'ending' },
-  /* 175 */ { kind: 'assign', file, line: 233, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 176 */ { kind: 'assign', file, line: 234, column: 5, text: 'older := {}', field: 'older' },
-  /* 177 */ { kind: 'when', file, line: 256, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 178 */ { kind: 'assign', file, line: 257, column: 5, text: 'round := 0', field: 'round' },
-  /* 179 */ { kind: 'when', file, line: 277, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 180 */ { kind: 'assign', file, line: 278, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 181 */ { kind: 'if', file, line: 279, column: 8, text: 'offered is Some(_)' },
-  /* 182 */ { kind: 'when', file, line: 283, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 183 */ { kind: 'assign', file, line: 284, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 184 */ { kind: 'when', file, line: 287, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 185 */ { kind: 'if', file, line: 288, column: 12, text: 'reports == {}' },
-  /* 186 */ { kind: 'assign', file, line: 289, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 187 */ { kind: 'assign', file, line: 291, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 188 */ { kind: 'when', file, line: 295, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 189 */ { kind: 'assign', file, line: 296, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 190 */ { kind: 'if', file, line: 297, column: 12, text: 'complete' },
-  /* 191 */ { kind: 'if', file, line: 301, column: 12, text: 'source == None' },
-  /* 192 */ { kind: 'assign', file, line: 442, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 193 */ { kind: 'when', file, line: 448, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 194 */ { kind: 'assign', file, line: 449, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 195 */ { kind: 'if', file, line: 454, column: 12, text: 'quorum()' },
-  /* 196 */ { kind: 'when', file, line: 480, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 197 */ { kind: 'assign', file, line: 481, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 198 */ { kind: 'assign', file, line: 482, column: 5, text: 'at := here()', field: 'at' },
-  /* 199 */ { kind: 'where', file, line: 486, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 200 */ { kind: 'where', file, line: 487, column: 29, text: 'has(from, s, bond)' },
-  /* 201 */ { kind: 'if', file, line: 488, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 202 */ { kind: 'assign', file, line: 489, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 203 */ { kind: 'where', file, line: 493, column: 28, text: 'has(from, s, bond)' },
-  /* 204 */ { kind: 'assign', file, line: 495, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 205 */ { kind: 'where', file, line: 499, column: 41, text: 'has(from, s, bond) and part == None' },
-  /* 206 */ { kind: 'if', file, line: 503, column: 12, text: 'from == self' },
-  /* 207 */ { kind: 'if', file, line: 507, column: 12, text: 'from == self' },
-  /* 208 */ { kind: 'if', file, line: 512, column: 12, text: 'not quorum()' },
-  /* 209 */ { kind: 'if', file, line: 518, column: 8, text: 'intact and word != Regroup' },
-  /* 210 */ { kind: 'assign', file, line: 572, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 211 */ { kind: 'assign', file, line: 694, column: 5, text: 'found := 0', field: 'found' },
-  /* 212 */ { kind: 'when', file, line: 695, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 213 */ { kind: 'when', file, line: 697, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
-  /* 214 */ { kind: 'assign', file, line: 699, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 215 */ { kind: 'if', file, line: 700, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 216 */ { kind: 'assign', file, line: 700, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 217 */ { kind: 'if', file, line: 722, column: 8, text: 'offered != Some(config.parents)' },
-  /* 218 */ { kind: 'assign', file, line: 764, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 219 */ { kind: 'when', file, line: 848, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 220 */ { kind: 'when', file, line: 850, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 221 */ { kind: 'if', file, line: 851, column: 8, text: 'uneven()' },
-  /* 222 */ { kind: 'assign', file, line: 856, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 223 */ { kind: 'when', file, line: 857, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 224 */ { kind: 'when', file, line: 861, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 225 */ { kind: 'when', file, line: 863, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 226 */ { kind: 'when', file, line: 865, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
-  /* 227 */ { kind: 'if', file, line: 866, column: 8, text: 'uneven()' },
-  /* 228 */ { kind: 'when', file, line: 874, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 229 */ { kind: 'when', file, line: 876, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 230 */ { kind: 'if', file, line: 877, column: 8, text: 'not uneven()' },
-  /* 231 */ { kind: 'assign', file, line: 877, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 232 */ { kind: 'when', file, line: 879, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 233 */ { kind: 'when', file, line: 910, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 234 */ { kind: 'if', file, line: 912, column: 10, text: 'k.own != {}' },
-  /* 235 */ { kind: 'when', file, line: 917, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 236 */ { kind: 'assign', file, line: 920, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 237 */ { kind: 'when', file, line: 1006, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 238 */ { kind: 'assign', file, line: 1007, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 0 */ { kind: 'assign', file, line: 255, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 256, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
+  /* 2 */ { kind: 'assign', file, line: 257, column: 5, text: 'round := index', field: 'round' },
+  /* 3 */ { kind: 'assign', file, line: 258, column: 5, text: 'offered := None', field: 'offered' },
+  /* 4 */ { kind: 'assign', file, line: 259, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 5 */ { kind: 'assign', file, line: 260, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 6 */ { kind: 'assign', file, line: 261, column: 5, text: 'source := None', field: 'source' },
+  /* 7 */ { kind: 'assign', file, line: 262, column: 5, text: 'incoming := nothing', field: 'incoming' },
+  /* 8 */ { kind: 'assign', file, line: 277, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
+  /* 9 */ { kind: 'when', file, line: 327, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'some reports are still missing' },
+  /* 10 */ { kind: 'if', file, line: 329, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 11 */ { kind: 'assign', file, line: 332, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 12 */ { kind: 'when', file, line: 333, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
+  /* 13 */ { kind: 'if', file, line: 344, column: 8, text: 'index < 0' },
+  /* 14 */ { kind: 'assign', file, line: 344, column: 20, text: 'index := 0', field: 'index' },
+  /* 15 */ { kind: 'if', file, line: 345, column: 8, text: 'not ending' },
+  /* 16 */ { kind: 'assign', file, line: 346, column: 7, text: 'alike := {}', field: 'alike' },
+  /* 17 */ { kind: 'assign', file, line: 347, column: 7, text: 'part := None', field: 'part' },
+  /* 18 */ { kind: 'if', file, line: 349, column: 8, text: 'quorum()' },
+  /* 19 */ { kind: 'assign', file, line: 349, column: 19, text: 'lead := max({ summary.lead for _, summary in reports } + { lead })', field: 'lead' },
+  /* 20 */ { kind: 'if', file, line: 351, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 21 */ { kind: 'assign', file, line: 353, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 22 */ { kind: 'if', file, line: 359, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
+  /* 23 */ { kind: 'assign', file, line: 362, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 24 */ { kind: 'assign', file, line: 363, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 25 */ { kind: 'assign', file, line: 364, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 26 */ { kind: 'if', file, line: 365, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'when', file, line: 379, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
+  /* 28 */ { kind: 'assign', file, line: 380, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 29 */ { kind: 'when', file, line: 386, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'the report belongs to an earlier ring, or is another parent\'s answer' },
+  /* 30 */ { kind: 'if', file, line: 387, column: 8, text: 'older == {}' },
+  /* 31 */ { kind: 'assign', file, line: 391, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 32 */ { kind: 'assign', file, line: 398, column: 5, text: 'become Acting', field: 'phase' },
+  /* 33 */ { kind: 'assign', file, line: 402, column: 5, text: 'intact := true', field: 'intact' },
+  /* 34 */ { kind: 'assign', file, line: 403, column: 5, text: 'lapsed := None', field: 'lapsed' },
+  /* 35 */ { kind: 'assign', file, line: 404, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
+  /* 36 */ { kind: 'assign', file, line: 405, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 37 */ { kind: 'if', file, line: 407, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 38 */ { kind: 'if', file, line: 410, column: 8, text: 'whole' },
+  /* 39 */ { kind: 'if', file, line: 414, column: 8, text: 'not whole' },
+  /* 40 */ { kind: 'assign', file, line: 419, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 41 */ { kind: 'if', file, line: 421, column: 12, text: 'parent == self and s not in open' },
+  /* 42 */ { kind: 'where', file, line: 426, column: 44, text: 'known[s].tried == {} and s not in members' },
+  /* 43 */ { kind: 'if', file, line: 431, column: 10, text: 'k.whose == Nobodys' },
+  /* 44 */ { kind: 'if', file, line: 433, column: 12, text: 'k.tried == {}' },
+  /* 45 */ { kind: 'if', file, line: 437, column: 8, text: 'reserves() != {}' },
+  /* 46 */ { kind: 'if', file, line: 439, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
+  /* 47 */ { kind: 'assign', file, line: 449, column: 5, text: 'become Idle', field: 'phase' },
+  /* 48 */ { kind: 'assign', file, line: 450, column: 5, text: 'intact := false', field: 'intact' },
+  /* 49 */ { kind: 'assign', file, line: 452, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 488, column: 10, text: 'was != now', reason: 'they know' },
+  /* 51 */ { kind: 'assign', file, line: 493, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 52 */ { kind: 'assign', file, line: 545, column: 61, text: 'load[previous] := load[previous] - 1', field: 'load' },
+  /* 53 */ { kind: 'assign', file, line: 546, column: 38, text: 'load[next] := load[next] + 1', field: 'load' },
+  /* 54 */ { kind: 'assign', file, line: 547, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 55 */ { kind: 'if', file, line: 548, column: 8, text: 'now == Due(self)' },
+  /* 56 */ { kind: 'assign', file, line: 548, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 57 */ { kind: 'if', file, line: 555, column: 8, text: 'satellite in members' },
+  /* 58 */ { kind: 'if', file, line: 562, column: 12, text: 'not known[satellite].gone' },
+  /* 59 */ { kind: 'assign', file, line: 564, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 60 */ { kind: 'when', file, line: 572, column: 10, text: 'size(queue) > 0', reason: 'no satellite is waiting to be claimed' },
+  /* 61 */ { kind: 'if', file, line: 573, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 62 */ { kind: 'assign', file, line: 576, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 63 */ { kind: 'assign', file, line: 577, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 64 */ { kind: 'if', file, line: 581, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 65 */ { kind: 'when', file, line: 592, column: 10, text: 'whose(satellite) == Due(from)', reason: 'the satellite is not assigned to that parent' },
+  /* 66 */ { kind: 'assign', file, line: 593, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 67 */ { kind: 'when', file, line: 594, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
+  /* 68 */ { kind: 'if', file, line: 596, column: 8, text: 'get(configured, satellite) == None' },
+  /* 69 */ { kind: 'assign', file, line: 599, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 70 */ { kind: 'assign', file, line: 600, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 71 */ { kind: 'if', file, line: 608, column: 8, text: 'not earlier(reached, here())' },
+  /* 72 */ { kind: 'assign', file, line: 608, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 73 */ { kind: 'assign', file, line: 609, column: 5, text: 'at := here()', field: 'at' },
+  /* 74 */ { kind: 'if', file, line: 610, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 617, column: 8, text: 'satellite in pending' },
+  /* 76 */ { kind: 'assign', file, line: 618, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 77 */ { kind: 'if', file, line: 619, column: 8, text: 'satellite in parting' },
+  /* 78 */ { kind: 'if', file, line: 641, column: 10, text: 'change.number <= deliveredUpTo' },
+  /* 79 */ { kind: 'if', file, line: 643, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
+  /* 80 */ { kind: 'assign', file, line: 647, column: 5, text: 'known[satellite] := Known( Held(parent, epoch), tried: {}, life: handshake.life, told: deliveredUpTo, own: known[satellite].own, gone: false, born: firstEpoch )', field: 'known' },
+  /* 81 */ { kind: 'if', file, line: 660, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 82 */ { kind: 'if', file, line: 661, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 83 */ { kind: 'if', file, line: 662, column: 10, text: 'found == 0' },
+  /* 84 */ { kind: 'assign', file, line: 663, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 85 */ { kind: 'if', file, line: 665, column: 8, text: 'parent in drained' },
+  /* 86 */ { kind: 'when', file, line: 673, column: 10, text: 'k.life == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
+  /* 87 */ { kind: 'when', file, line: 674, column: 10, text: 'numbered.number == k.told + 1 or k.told == uncounted', reason: 'the message is not the next in sequence' },
+  /* 88 */ { kind: 'assign', file, line: 675, column: 5, text: 'known[satellite].told := numbered.number', field: 'known' },
+  /* 89 */ { kind: 'if', file, line: 686, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 90 */ { kind: 'if', file, line: 694, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 91 */ { kind: 'when', file, line: 716, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'the satellite has a parent, or is not listed' },
+  /* 92 */ { kind: 'assign', file, line: 718, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 93 */ { kind: 'assign', file, line: 733, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 94 */ { kind: 'assign', file, line: 734, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 95 */ { kind: 'assign', file, line: 740, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 96 */ { kind: 'if', file, line: 743, column: 10, text: 'some != {}' },
+  /* 97 */ { kind: 'if', file, line: 745, column: 8, text: 'unlisted != {}' },
+  /* 98 */ { kind: 'if', file, line: 746, column: 8, text: 'offered != Some(config.parents)' },
+  /* 99 */ { kind: 'when', file, line: 751, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
+  /* 100 */ { kind: 'assign', file, line: 752, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 101 */ { kind: 'assign', file, line: 758, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 102 */ { kind: 'when', file, line: 759, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 103 */ { kind: 'assign', file, line: 760, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 104 */ { kind: 'when', file, line: 766, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
+  /* 105 */ { kind: 'assign', file, line: 768, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 769, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 107 */ { kind: 'assign', file, line: 770, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 108 */ { kind: 'assign', file, line: 788, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 109 */ { kind: 'if', file, line: 795, column: 8, text: 'refusal == None' },
+  /* 110 */ { kind: 'if', file, line: 797, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 111 */ { kind: 'assign', file, line: 799, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 112 */ { kind: 'if', file, line: 801, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 113 */ { kind: 'if', file, line: 803, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 114 */ { kind: 'assign', file, line: 807, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 115 */ { kind: 'when', file, line: 811, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
+  /* 116 */ { kind: 'assign', file, line: 812, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 117 */ { kind: 'when', file, line: 820, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
+  /* 118 */ { kind: 'when', file, line: 821, column: 10, text: 'parentOf(whose(satellite)) is Some(holder)', reason: 'it is absent' },
+  /* 119 */ { kind: 'when', file, line: 822, column: 10, text: 'better(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
+  /* 120 */ { kind: 'if', file, line: 828, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 121 */ { kind: 'assign', file, line: 830, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 122 */ { kind: 'if', file, line: 840, column: 8, text: 'isChange(payload) and not groupsOf(processes) subset groupsOf(was)' },
+  /* 123 */ { kind: 'assign', file, line: 843, column: 5, text: 'known[satellite].own := processes', field: 'known' },
+  /* 124 */ { kind: 'assign', file, line: 844, column: 5, text: 'directory := withOwn(directory, satellite, processes)', field: 'directory' },
+  /* 125 */ { kind: 'when', file, line: 849, column: 12, text: 'not isRepeated(get(delivered, satellite), messageId, payload)', reason: 'the message was delivered here on another ring' },
+  /* 126 */ { kind: 'assign', file, line: 850, column: 7, text: 'delivered[satellite] := furthest(get(delivered, satellite), messageId)', field: 'delivered' },
+  /* 127 */ { kind: 'when', file, line: 893, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
+  /* 128 */ { kind: 'assign', file, line: 895, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 129 */ { kind: 'if', file, line: 896, column: 8, text: 'phase == Acting' },
+  /* 130 */ { kind: 'assign', file, line: 903, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
+  /* 131 */ { kind: 'assign', file, line: 909, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 132 */ { kind: 'if', file, line: 910, column: 15, text: 'isChange(payload)' },
+  /* 133 */ { kind: 'assign', file, line: 911, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 134 */ { kind: 'assign', file, line: 941, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 135 */ { kind: 'assign', file, line: 942, column: 5, text: 'at := here()', field: 'at' },
+  /* 136 */ { kind: 'when', file, line: 946, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
+  /* 137 */ { kind: 'assign', file, line: 948, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 138 */ { kind: 'assign', file, line: 949, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 139 */ { kind: 'assign', file, line: 954, column: 5, text: 'news := append(news, entry)', field: 'news' },
+  /* 140 */ { kind: 'assign', file, line: 955, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 141 */ { kind: 'assign', file, line: 956, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 142 */ { kind: 'assign', file, line: 957, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 143 */ { kind: 'if', file, line: 958, column: 8, text: 'size(news) > config.history or weight > config.weight' },
+  /* 144 */ { kind: 'while', file, line: 966, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
+  /* 145 */ { kind: 'when', file, line: 970, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
+  /* 146 */ { kind: 'assign', file, line: 971, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 147 */ { kind: 'assign', file, line: 972, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
+  /* 148 */ { kind: 'assign', file, line: 973, column: 5, text: 'news := drop(news, old)', field: 'news' },
+  /* 149 */ { kind: 'assign', file, line: 977, column: 5, text: 'news := []', field: 'news' },
+  /* 150 */ { kind: 'assign', file, line: 978, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 151 */ { kind: 'assign', file, line: 979, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 152 */ { kind: 'assign', file, line: 980, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 153 */ { kind: 'where', file, line: 988, column: 48, text: 'recipients meets stamping' },
+  /* 154 */ { kind: 'if', file, line: 992, column: 12, text: 'recipients != {}' },
+  /* 155 */ { kind: 'if', file, line: 999, column: 59, text: 'satellite in satellites' },
+  /* 156 */ { kind: 'assign', file, line: 1042, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 157 */ { kind: 'when', file, line: 1043, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
+  /* 158 */ { kind: 'assign', file, line: 1050, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 159 */ { kind: 'if', file, line: 1055, column: 8, text: 'satellite in open' },
+  /* 160 */ { kind: 'assign', file, line: 1056, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 161 */ { kind: 'assign', file, line: 1057, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 162 */ { kind: 'assign', file, line: 1058, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 163 */ { kind: 'if', file, line: 1066, column: 8, text: 'not missed and received > 0 and Some(news[received - 1].place) == last' },
+  /* 164 */ { kind: 'if', file, line: 1068, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 165 */ { kind: 'if', file, line: 1072, column: 10, text: 'lead > 0' },
+  /* 166 */ { kind: 'assign', file, line: 1076, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 167 */ { kind: 'assign', file, line: 237, column: 5, text: 'alike := if alike == {} then survivors else alike & survivors', field: 'alike' },
+  /* 168 */ { kind: 'assign', file, line: 238, column: 5, text: 'part := first(alike)', field: 'part' },
+  /* 169 */ { kind: 'assign', file, line: 239, column: 5, text: 'ending := true', field: 'ending' },
+  /* 170 */ { kind: 'assign', file, line: 241, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 171 */ { kind: 'assign', file, line: 244, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 172 */ { kind: 'assign', file, line: 245, column: 5, text: 'members := all', field: 'members' },
+  /* 173 */ { kind: 'assign', file, line: 246, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 174 */ { kind: 'assign', file, line: 247, column: 5, text: 'ending := false', field: 'ending' },
+  /* 175 */ { kind: 'assign', file, line: 248, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 176 */ { kind: 'assign', file, line: 249, column: 5, text: 'older := {}', field: 'older' },
+  /* 177 */ { kind: 'when', file, line: 271, column: 10, text: 'done == ring', reason: 'the message belongs to an earlier ring' },
+  /* 178 */ { kind: 'assign', file, line: 272, column: 5, text: 'round := 0', field: 'round' },
+  /* 179 */ { kind: 'when', file, line: 292, column: 10, text: 'now != quorate', reason: 'the quorum state is unchanged' },
+  /* 180 */ { kind: 'assign', file, line: 293, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 181 */ { kind: 'if', file, line: 294, column: 8, text: 'offered is Some(_)' },
+  /* 182 */ { kind: 'when', file, line: 299, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 183 */ { kind: 'assign', file, line: 300, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 184 */ { kind: 'when', file, line: 303, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
+  /* 185 */ { kind: 'if', file, line: 304, column: 12, text: 'reports == {}' },
+  /* 186 */ { kind: 'assign', file, line: 305, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
+  /* 187 */ { kind: 'assign', file, line: 307, column: 9, text: 'reports[from] := summary', field: 'reports' },
+  /* 188 */ { kind: 'when', file, line: 311, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
+  /* 189 */ { kind: 'assign', file, line: 312, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 190 */ { kind: 'if', file, line: 313, column: 12, text: 'complete' },
+  /* 191 */ { kind: 'if', file, line: 317, column: 12, text: 'source == None' },
+  /* 192 */ { kind: 'assign', file, line: 459, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 193 */ { kind: 'when', file, line: 466, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 194 */ { kind: 'assign', file, line: 467, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 195 */ { kind: 'if', file, line: 472, column: 12, text: 'quorum()' },
+  /* 196 */ { kind: 'when', file, line: 498, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 197 */ { kind: 'assign', file, line: 499, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 198 */ { kind: 'assign', file, line: 500, column: 5, text: 'at := here()', field: 'at' },
+  /* 199 */ { kind: 'where', file, line: 504, column: 40, text: 'whose(s) == Claimed(parent: from, bond: epoch)' },
+  /* 200 */ { kind: 'where', file, line: 505, column: 30, text: 'has(from, s, epoch)' },
+  /* 201 */ { kind: 'if', file, line: 506, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 202 */ { kind: 'assign', file, line: 507, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 203 */ { kind: 'where', file, line: 511, column: 29, text: 'has(from, s, epoch)' },
+  /* 204 */ { kind: 'assign', file, line: 513, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 205 */ { kind: 'where', file, line: 517, column: 42, text: 'has(from, s, epoch) and part == None' },
+  /* 206 */ { kind: 'if', file, line: 521, column: 12, text: 'from == self' },
+  /* 207 */ { kind: 'if', file, line: 525, column: 12, text: 'from == self' },
+  /* 208 */ { kind: 'if', file, line: 530, column: 12, text: 'not quorum()' },
+  /* 209 */ { kind: 'if', file, line: 536, column: 8, text: 'intact and content != Regroup' },
+  /* 210 */ { kind: 'assign', file, line: 584, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 211 */ { kind: 'assign', file, line: 703, column: 5, text: 'found := 0', field: 'found' },
+  /* 212 */ { kind: 'when', file, line: 704, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
+  /* 213 */ { kind: 'when', file, line: 706, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
+  /* 214 */ { kind: 'assign', file, line: 708, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 215 */ { kind: 'if', file, line: 709, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 216 */ { kind: 'assign', file, line: 709, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 217 */ { kind: 'if', file, line: 729, column: 8, text: 'offered != Some(config.parents)' },
+  /* 218 */ { kind: 'assign', file, line: 774, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 219 */ { kind: 'when', file, line: 857, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 220 */ { kind: 'when', file, line: 859, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 221 */ { kind: 'if', file, line: 860, column: 8, text: 'uneven()' },
+  /* 222 */ { kind: 'assign', file, line: 865, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 223 */ { kind: 'when', file, line: 866, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
+  /* 224 */ { kind: 'when', file, line: 870, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 225 */ { kind: 'when', file, line: 872, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 226 */ { kind: 'when', file, line: 874, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
+  /* 227 */ { kind: 'if', file, line: 875, column: 8, text: 'uneven()' },
+  /* 228 */ { kind: 'when', file, line: 883, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 229 */ { kind: 'when', file, line: 885, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 230 */ { kind: 'if', file, line: 886, column: 8, text: 'not uneven()' },
+  /* 231 */ { kind: 'assign', file, line: 886, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 232 */ { kind: 'when', file, line: 888, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
+  /* 233 */ { kind: 'when', file, line: 919, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
+  /* 234 */ { kind: 'if', file, line: 921, column: 10, text: 'k.own != {}' },
+  /* 235 */ { kind: 'when', file, line: 926, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
+  /* 236 */ { kind: 'assign', file, line: 928, column: 26, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 237 */ { kind: 'when', file, line: 1006, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
+  /* 238 */ { kind: 'assign', file, line: 1007, column: 5, text: 'sessions[peer].debt := Some(outbox)', field: 'sessions' },
   /* 239 */ { kind: 'assign', file, line: 1008, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 240 */ { kind: 'when', file, line: 1011, column: 10, text: 'get(sessions, peer) is Some(session) and session.bond == bond', reason: 'of an earlier bond' },
-  /* 241 */ { kind: 'when', file, line: 1011, column: 51, text: 'session.bond == bond', reason: 'of an earlier bond' },
-  /* 242 */ { kind: 'assign', file, line: 1012, column: 5, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 243 */ { kind: 'when', file, line: 1017, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
-  /* 244 */ { kind: 'when', file, line: 1018, column: 10, text: 'get(sessions, peer) is Some(session) and session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
-  /* 245 */ { kind: 'when', file, line: 1018, column: 51, text: 'session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
-  /* 246 */ { kind: 'when', file, line: 1029, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
-  /* 247 */ { kind: 'when', file, line: 1035, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 240 */ { kind: 'when', file, line: 1012, column: 10, text: 'get(sessions, peer) is Some(session) and session.bond == epoch', reason: 'the message belongs to an earlier session' },
+  /* 241 */ { kind: 'when', file, line: 1012, column: 51, text: 'session.bond == epoch', reason: 'the message belongs to an earlier session' },
+  /* 242 */ { kind: 'assign', file, line: 1013, column: 5, text: 'sessions[peer] := session with { life: incarnation, last: last, debt: None }', field: 'sessions' },
+  /* 243 */ { kind: 'when', file, line: 1018, column: 10, text: 'carried(numbered.payload)', reason: 'satellites may not send this payload' },
+  /* 244 */ { kind: 'when', file, line: 1019, column: 10, text: 'get(sessions, peer) is Some(session) and session.life > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 245 */ { kind: 'when', file, line: 1019, column: 51, text: 'session.life > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 246 */ { kind: 'when', file, line: 1030, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == epoch', reason: 'the message belongs to an earlier session' },
+  /* 247 */ { kind: 'when', file, line: 1036, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == epoch', reason: 'the message belongs to an earlier session' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2646,7 +2712,7 @@ const rules: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite/parent.mu:66 */
+/** spec/satellite/parent.mu:78 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional
     | Straggling
@@ -2676,7 +2742,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: 'f46e128e0686d18fd81847b0deb7bbb9ddcf051b199b3165970509a0cfe1caa8',
+  hash: 'b1dd9aab9dc245193baf9fa8ace031e7a0626119e5710e61eb77e4c3d5fb1bf1',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -31,29 +31,29 @@ export const unlimited: number = 1000000
  * A parent's utilisation with `more` further satellites, in millionths of its capacity.
  * (spec/satellite/placement.mu:10)
  */
-export function share(room: Room, parent: NodeId, more: number): number {
+export function share(loads: Room, parent: NodeId, more: number): number {
   return div(
-    int(int(valueAt(room.load, parent, '10:55') + more, '10:55') * unlimited, '10:54'),
-    valueAt(room.capacity, parent, '10:97'),
-    '10:54',
+    int(int(valueAt(loads.load, parent, '10:56') + more, '10:56') * unlimited, '10:55'),
+    valueAt(loads.capacity, parent, '10:99'),
+    '10:55',
   )
 }
 
 /** The parents that have free capacity. (spec/satellite/placement.mu:13) */
-export function withRoom(room: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
-  return only(among2, p => valueAt(room.load, p, '13:81') < valueAt(room.capacity, p, '13:96'))
+export function withRoom(loads: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
+  return only(among2, p => valueAt(loads.load, p, '13:82') < valueAt(loads.capacity, p, '13:98'))
 }
 
 /**
  * Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
  * (spec/satellite/placement.mu:16)
  */
-export function choice(room: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
-  const free = withRoom(room, among2)
+export function choice(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
+  const free = withRoom(loads, among2)
   return first(
     concat(
       new List<NodeId>(prefers.items.filter(p => has(free, p))),
-      new List<NodeId>(sortBy(free.items, p2 => [share(room, p2, 1)])),
+      new List<NodeId>(sortBy(free.items, p2 => [share(loads, p2, 1)])),
     ),
   )
 }
@@ -63,14 +63,14 @@ export function choice(room: Room, among2: SortedSet<NodeId>, prefers: List<Node
  * more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
  * (spec/satellite/placement.mu:23)
  */
-export function better(room: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>, holder: NodeId): NodeId | null {
+export function better(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>, holder: NodeId): NodeId | null {
   const others = without(among2, setOf<NodeId>([holder]))
-  const p = choice(room, others, prefers)
+  const p = choice(loads, others, prefers)
   if (p === null) {
     return null
   }
   if (p !== null) {
-    if (!has(among2, holder) || valueAt(room.load, holder, '27:42') > valueAt(room.capacity, holder, '27:62')) {
+    if (!has(among2, holder) || valueAt(loads.load, holder, '27:42') > valueAt(loads.capacity, holder, '27:63')) {
       return p
     }
   }
@@ -80,7 +80,7 @@ export function better(room: Room, among2: SortedSet<NodeId>, prefers: List<Node
     }
   }
   if (p !== null) {
-    if (!has(toSet(prefers), holder) && share(room, p, 1) < share(room, holder, 0)) {
+    if (!has(toSet(prefers), holder) && share(loads, p, 1) < share(loads, holder, 0)) {
       return p
     }
   }

@@ -62,16 +62,17 @@ import { type RingQuorum, RingQuorumShape } from '../votequorum/votequorum.ts'
  *
  * A normal run:
  *
- * 1. A parent sends `Hello` with a *bond*, the sequence number of its claim. The satellite accepts a bond that is later than every
- * sequence number it has seen, and answers with `Owes` and `Welcome`.
- * 2. The parent sends a snapshot (`Roster`), or replays the events that the satellite missed. New events follow as `Down` or
- * `Relayed`.
- * 3. The satellite numbers each message of its own processes and sends it in `Up`. It keeps the message until it is delivered back.
+ * 1. A parent sends `Hello` with an *epoch*, the sequence number of its claim. The satellite accepts an epoch that is later than every
+ * sequence number it has seen, and answers with `OutboxReport` and `Welcome`.
+ * 2. The parent sends a snapshot (`GroupSnapshot`), or replays the events that the satellite missed. New events follow as `Downstream`
+ * or `Relayed`.
+ * 3. The satellite numbers each message of its own processes and sends it in `Upstream`. It keeps the message until it is delivered
+ * back.
  * 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
  *
- * Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): bonds only increase (`later`), as do the
- * sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is delivered
- * back (`kept`); and a satellite without a parent is not quorate (`isolated`).
+ * Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): epochs only increase (`later`),
+ * as do the sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is
+ * delivered back (`kept`); and a satellite without a parent is not quorate (`isolated`).
  */
 
 const file = 'spec/satellite/satellite.mu'
@@ -80,38 +81,38 @@ const { int, itemAt } = partialOps(file)
 /**
  * A sequence number in the ring's total order: a ring id, and an index counted from the parents' state exchange on that ring. During a
  * membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the
- * lowest id among the nodes that delivered the same messages. (spec/satellite/satellite.mu:29)
+ * lowest id among the nodes that delivered the same messages. (spec/satellite/satellite.mu:30)
  */
 export type Place = Rec & { readonly ring: Ring; readonly index: number; readonly part: NodeId | null }
 
 /**
- * A message from a satellite's processes. `number` counts from 1 in each incarnation (*life*) of the satellite.
- * (spec/satellite/satellite.mu:32)
+ * A message from a satellite's processes. `number` counts from 1 in each incarnation of the satellite.
+ * (spec/satellite/satellite.mu:33)
  */
 export type Saying = Rec & { readonly number: number; readonly payload: Payload }
 
 /**
- * The state of a satellite's outgoing messages. `born` is the first bond of this incarnation, which identifies it even if the stored
- * counter `life` was lost. All messages up to number `settled` have been delivered back. `changes` lists the joins and leaves among
- * the rest. (spec/satellite/satellite.mu:40)
+ * The state of a satellite's outgoing messages. `firstEpoch` is the first epoch of this incarnation, which identifies it even if the
+ * stored counter `incarnation` was lost. All messages up to number `acknowledged` have been delivered back. `changes` lists the joins
+ * and leaves among the rest. (spec/satellite/satellite.mu:41)
  */
 export type Debt = Rec & { readonly born: Place; readonly settled: number; readonly changes: List<Saying> }
 
 /**
  * The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
- * restarted since. Receivers recognise the duplicate by its stamp. (spec/satellite/satellite.mu:44)
+ * restarted since. Receivers recognise the duplicate by this id. (spec/satellite/satellite.mu:45)
  */
 export type Stamp = Rec & { readonly born: Place; readonly number: number }
 
 /**
- * From a parent: it has claimed the satellite. `bond` is the sequence number of the claim, and identifies the session.
- * (spec/satellite/satellite.mu:49)
+ * From a parent: it has claimed the satellite. `epoch` is the sequence number of the claim, and identifies the session.
+ * (spec/satellite/satellite.mu:50)
  */
 export type Hello = Rec & { readonly kind: 'Hello'; readonly bond: Place }
 
 /**
- * To the parent: the satellite accepts the bond. `life` is its incarnation number, `last` is the sequence number up to which it has
- * received everything, and `own` lists its processes. (spec/satellite/satellite.mu:52)
+ * To the parent: the satellite accepts the epoch. `incarnation` is its incarnation number, `last` is the sequence number up to which it
+ * has received everything, and `processes` lists its processes. (spec/satellite/satellite.mu:53)
  */
 export type Welcome = Rec & {
   readonly kind: 'Welcome'
@@ -121,12 +122,12 @@ export type Welcome = Rec & {
   readonly own: SortedSet<GroupPid>
 }
 
-/** To a parent: its bond is refused or superseded. (spec/satellite/satellite.mu:54) */
+/** To a parent: its epoch is refused or superseded. (spec/satellite/satellite.mu:55) */
 export type Taken = Rec & { readonly kind: 'Taken'; readonly bond: Place }
 
 /**
- * From the parent: a delivered message. `number` is the `Saying`'s number if a satellite sent it, and otherwise 0.
- * (spec/satellite/satellite.mu:56)
+ * From the parent: a delivered message. `number` is the `NumberedMessage`'s number if a satellite sent it, and otherwise 0.
+ * (spec/satellite/satellite.mu:57)
  */
 export type Down = Rec & {
   readonly kind: 'Down'
@@ -137,9 +138,9 @@ export type Down = Rec & {
 }
 
 /**
- * From the parent: a snapshot of the ring and of the satellite's groups at `place`. The satellite's own messages up to number `told`
- * have been delivered. `gap`: the satellite has missed events before `place`.
- * (spec/satellite/satellite.mu:59)
+ * From the parent: a snapshot of the ring and of the satellite's groups at `sequence`. The satellite's own messages up to number
+ * `deliveredUpTo` have been delivered. `gap`: the satellite has missed events before `sequence`.
+ * (spec/satellite/satellite.mu:60)
  */
 export type Roster = Rec & {
   readonly kind: 'Roster'
@@ -152,32 +153,32 @@ export type Roster = Rec & {
 }
 
 /**
- * From the parent: there are no further events for the satellite up to `place`.
- * (spec/satellite/satellite.mu:61)
+ * From the parent: there are no further events for the satellite up to `sequence`.
+ * (spec/satellite/satellite.mu:62)
  */
 export type Mark = Rec & { readonly kind: 'Mark'; readonly place: Place }
 
 /**
  * From the parent: the session is over, for example because quorum is lost or another parent has the satellite.
- * (spec/satellite/satellite.mu:63)
+ * (spec/satellite/satellite.mu:64)
  */
 export type Release = Rec & { readonly kind: 'Release' }
 
-/** To the parent: a message to multicast. (spec/satellite/satellite.mu:65) */
+/** To the parent: a message to multicast. (spec/satellite/satellite.mu:66) */
 export type Up = Rec & { readonly kind: 'Up'; readonly saying: Saying }
 
 /**
  * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier releases do not send it.
- * (spec/satellite/satellite.mu:67)
+ * (spec/satellite/satellite.mu:68)
  */
 export type Owes = Rec & { readonly kind: 'Owes'; readonly debt: Debt }
 
-/** To the parent: the satellite is shutting down. (spec/satellite/satellite.mu:69) */
+/** To the parent: the satellite is shutting down. (spec/satellite/satellite.mu:70) */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
 
 /**
- * From the parent: `Down` with a stamp, used if both the sending and the receiving satellite have sent `Owes`.
- * (spec/satellite/satellite.mu:71)
+ * From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
+ * (spec/satellite/satellite.mu:72)
  */
 export type Relayed = Rec & {
   readonly kind: 'Relayed'
@@ -188,89 +189,89 @@ export type Relayed = Rec & {
 }
 
 /**
- * To a parent, before `Taken`, if the satellite has no other parent: it would accept a bond later than `reached`.
- * (spec/satellite/satellite.mu:73)
+ * To a parent, before `SessionRefused`, if the satellite has no other parent: it would accept an epoch later than `reached`.
+ * (spec/satellite/satellite.mu:74)
  */
 export type Ahead = Rec & { readonly kind: 'Ahead'; readonly bond: Place; readonly reached: Place }
 
 /**
  * At either end: the connection to `peer` broke, or could not be established.
- * (spec/satellite/satellite.mu:76)
+ * (spec/satellite/satellite.mu:77)
  */
 export type Lost = Rec & { readonly kind: 'Lost'; readonly peer: NodeId }
 
-/** The satellite has accepted a parent. (spec/satellite/satellite.mu:81) */
+/** The satellite has accepted a parent. (spec/satellite/satellite.mu:82) */
 export type Attached = Rec & { readonly kind: 'Attached'; readonly parent: NodeId; readonly bond: Place }
 
 /**
  * The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition.
- * (spec/satellite/satellite.mu:83)
+ * (spec/satellite/satellite.mu:84)
  */
 export type Detached = Rec & { readonly kind: 'Detached' }
 
 /**
  * The quorum state for local clients. It needs no message of its own, since only a quorate parent claims a satellite or sends it a
- * ring. (spec/satellite/satellite.mu:86)
+ * ring. (spec/satellite/satellite.mu:87)
  */
 export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly verdict: RingQuorum }
 
-/** The satellite has received all its events up to this sequence number. (spec/satellite/satellite.mu:88) */
+/** The satellite has received all its events up to this sequence number. (spec/satellite/satellite.mu:89) */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly place: Place }
 
 /**
  * The events between the last delivery and this sequence number are permanently lost to this satellite.
- * (spec/satellite/satellite.mu:90)
+ * (spec/satellite/satellite.mu:91)
  */
 export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
 
-/** From the runtime: the daemon is about to stop. (spec/satellite/satellite.mu:92) */
+/** From the runtime: the daemon is about to stop. (spec/satellite/satellite.mu:93) */
 export type LeaveParent = Rec & { readonly kind: 'LeaveParent' }
 
-/** The answer to `LeaveParent`: the ring has been informed, or cannot be. (spec/satellite/satellite.mu:94) */
+/** The answer to `LeaveParent`: the ring has been informed, or cannot be. (spec/satellite/satellite.mu:95) */
 export type ParentLeft = Rec & { readonly kind: 'ParentLeft' }
 
-/** On all parents: the satellite is now held by `parent`. (spec/satellite/satellite.mu:99) */
+/** On all parents: the satellite is now held by `parent`. (spec/satellite/satellite.mu:100) */
 export type Adopted = Rec & { readonly kind: 'Adopted'; readonly satellite: NodeId; readonly parent: NodeId }
 
-/** On all parents: the satellite's connection to its parent has broken. (spec/satellite/satellite.mu:101) */
+/** On all parents: the satellite's connection to its parent has broken. (spec/satellite/satellite.mu:102) */
 export type Orphaned = Rec & { readonly kind: 'Orphaned'; readonly satellite: NodeId }
 
 /**
  * On all parents: no parent can reach the satellite or has capacity for it. Its processes leave their groups.
- * (spec/satellite/satellite.mu:103)
+ * (spec/satellite/satellite.mu:104)
  */
 export type SatelliteLost = Rec & { readonly kind: 'SatelliteLost'; readonly satellite: NodeId }
 
 /**
  * On all parents: the satellite has shut down. Its processes have left their groups.
- * (spec/satellite/satellite.mu:105)
+ * (spec/satellite/satellite.mu:106)
  */
 export type SatelliteLeft = Rec & { readonly kind: 'SatelliteLeft'; readonly satellite: NodeId }
 
 /**
  * On the satellite's own parent: their session has opened. `Unlinked` reports its end.
- * (spec/satellite/satellite.mu:107)
+ * (spec/satellite/satellite.mu:108)
  */
 export type Linked = Rec & { readonly kind: 'Linked'; readonly satellite: NodeId }
 
-/** spec/satellite/satellite.mu:108 */
+/** spec/satellite/satellite.mu:109 */
 export type Unlinked = Rec & { readonly kind: 'Unlinked'; readonly satellite: NodeId }
 
 /**
  * A ring member has this satellite's node id, so the satellite is not adopted.
- * (spec/satellite/satellite.mu:110)
+ * (spec/satellite/satellite.mu:111)
  */
 export type SatelliteIdTaken = Rec & { readonly kind: 'SatelliteIdTaken'; readonly satellite: NodeId }
 
 /**
  * This member uses an earlier protocol between parents, and is made to release its satellites.
- * (spec/satellite/satellite.mu:112)
+ * (spec/satellite/satellite.mu:113)
  */
 export type OlderParent = Rec & { readonly kind: 'OlderParent'; readonly node: NodeId }
 
 /**
  * From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
- * (spec/satellite/satellite.mu:115)
+ * (spec/satellite/satellite.mu:116)
  */
 export type SatellitesReloaded = Rec & {
   readonly kind: 'SatellitesReloaded'
@@ -279,7 +280,7 @@ export type SatellitesReloaded = Rec & {
 
 /**
  * An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
- * (spec/satellite/satellite.mu:117)
+ * (spec/satellite/satellite.mu:118)
  */
 export type Steering =
   | Rec & { readonly kind: 'MoveSatellite'; readonly satellite: NodeId; readonly parent: NodeId }
@@ -287,7 +288,7 @@ export type Steering =
   | Rec & { readonly kind: 'UndrainParent'; readonly parent: NodeId }
   | Rec & { readonly kind: 'Rebalance' }
 
-/** Submits an operator's command. (spec/satellite/satellite.mu:123) */
+/** Submits an operator's command. (spec/satellite/satellite.mu:124) */
 export type SteerSatellites = Rec & {
   readonly kind: 'SteerSatellites'
   readonly request: number
@@ -296,7 +297,7 @@ export type SteerSatellites = Rec & {
 
 /**
  * The answer: the satellites that are moving, and the reason if the command was refused or only partly carried out.
- * (spec/satellite/satellite.mu:125)
+ * (spec/satellite/satellite.mu:126)
  */
 export type SatellitesSteered = Rec & {
   readonly kind: 'SatellitesSteered'
@@ -602,7 +603,7 @@ const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
 const Saying$ = maker<Saying>('number', 'payload')
 const Up$ = maker<Up>('kind', 'saying')
 
-/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:128) */
+/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:129) */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
@@ -611,52 +612,54 @@ export function earlier(one: Place, other: Place): boolean {
 
 /**
  * Converts a fragment to the form in which the ring delivers it, which parents and satellites of all releases can read.
- * (spec/satellite/satellite.mu:134)
+ * (spec/satellite/satellite.mu:135)
  */
 export function asDelivered(payload: Payload): Payload {
   if (payload.kind === 'GroupFragmentOf') {
-    const { group, pid, place, body: body2, size: bytes } = payload
-    return GroupFragment$({ kind: 'GroupFragment', group, pid, place, body: body2, size: bytes })
+    const { group, pid, place: position, body: body2, size: bytes } = payload
+    return GroupFragment$({ kind: 'GroupFragment', group, pid, place: position, body: body2, size: bytes })
   }
   return payload
 }
 
-/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:140) */
-export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
+/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:141) */
+export function changed(processes: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
-    return union(own, setOf<GroupPid>([GroupPid$({ group, pid })]))
+    return union(processes, setOf<GroupPid>([GroupPid$({ group, pid })]))
   }
   if (payload.kind === 'ProcLeave') {
     const { group: group2, pid: pid2 } = payload
-    return without(own, setOf<GroupPid>([GroupPid$({ group: group2, pid: pid2 })]))
+    return without(processes, setOf<GroupPid>([GroupPid$({ group: group2, pid: pid2 })]))
   }
-  return own
+  return processes
 }
 
-/** spec/satellite/satellite.mu:146 */
+/** spec/satellite/satellite.mu:147 */
 export function isChange(payload: Payload): boolean {
   return payload.kind === 'ProcJoin' || payload.kind === 'ProcLeave'
 }
 
 /**
- * Whether a message is a duplicate, given the latest stamp `heard` from its sender. Joins and leaves are always applied again, because
- * they may have been undone since. (spec/satellite/satellite.mu:150)
+ * Whether a message is a duplicate, given the latest id `previous` from its sender. Joins and leaves are always applied again, because
+ * they may have been undone since. (spec/satellite/satellite.mu:151)
  */
-export function isRepeated(heard: Stamp | null, stamp: Stamp, payload: Payload): boolean {
-  if (heard !== null) return same(heard.born, stamp.born) && stamp.number <= heard.number && !isChange(payload)
+export function isRepeated(previous: Stamp | null, messageId: Stamp, payload: Payload): boolean {
+  if (previous !== null) return same(previous.born, messageId.born) &&
+    messageId.number <= previous.number &&
+    !isChange(payload)
   return false
 }
 
-/** The stamp to remember after a delivery. (spec/satellite/satellite.mu:155) */
-export function furthest(heard: Stamp | null, stamp: Stamp): Stamp {
-  if (heard !== null) {
-    if (same(heard.born, stamp.born) && heard.number > stamp.number) {
-      return heard
+/** The id to remember after a delivery. (spec/satellite/satellite.mu:156) */
+export function furthest(previous: Stamp | null, messageId: Stamp): Stamp {
+  if (previous !== null) {
+    if (same(previous.born, messageId.born) && previous.number > messageId.number) {
+      return previous
     }
   }
   {
-    return stamp
+    return messageId
   }
 }
 
@@ -668,13 +671,13 @@ export interface SatelliteState {
   readonly phase: SatellitePhase
   /** The incarnation number, incremented at each start. */
   readonly life: number
-  /** The latest accepted bond. No earlier one is accepted, even after a restart. */
+  /** The latest accepted epoch. No earlier one is accepted, even after a restart. */
   readonly bond: Place
   /** The current parent. */
   readonly parent: NodeId | null
-  /** The latest sequence number received from a parent; `None` until the first `Roster`. */
+  /** The latest sequence number received from a parent; `None` until the first `GroupSnapshot`. */
   readonly last: Place | null
-  /** The ring in the last `Roster`. */
+  /** The ring in the last `GroupSnapshot`. */
   readonly latest: Ring
   /** The members of that ring. */
   readonly members: SortedSet<NodeId>
@@ -684,7 +687,7 @@ export interface SatelliteState {
   readonly count: number
   /** Its messages that have not been delivered back yet, oldest first. */
   readonly owed: List<Saying>
-  /** The first bond of this incarnation. */
+  /** The first epoch of this incarnation. */
   readonly born: Place | null
   /** For each satellite, the latest of its messages that was delivered here, to suppress duplicates. */
   readonly heard: SortedMap<NodeId, Stamp>
@@ -760,30 +763,30 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Down', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
       .with('Bound', () => (x, { body, from }) => onDown(x, body as Down, from))
-      .with('Alone', () => ignoring('it is not of our parent'))
+      .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .with('Relayed', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
       .with('Bound', () => (x, { body, from }) => onRelayed(x, body as Relayed, from))
-      .with('Alone', () => ignoring('it is not of our parent'))
+      .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .with('Mark', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
       .with('Bound', () => (x, { body, from }) => onMark(x, body as Mark, from))
-      .with('Alone', () => ignoring('it is not of our parent'))
+      .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .with('Roster', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
       .with('Bound', () => (x, { body, from }) => onRoster(x, body as Roster, from))
-      .with('Alone', () => ignoring('it is not of our parent'))
+      .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/satellite.mu:194 */
+/** spec/satellite/satellite.mu:195 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(9, int(state.life + 1, '194:22'))
+  state.life = x.wrote(9, int(state.life + 1, '195:22'))
 }
 
-/** spec/satellite/satellite.mu:196 */
+/** spec/satellite/satellite.mu:197 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   const reached = earlier(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
@@ -798,16 +801,16 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
     }
     state.parent = x.wrote(14, peer)
     x.become(15, 'Bound')
-    const settled: number = size(state.owed) === 0
+    const acknowledged: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '207:51').number - 1, '207:51')
+      : int(itemAt(state.owed, 0, '208:56').number - 1, '208:56')
     const changes = new List<Saying>(state.owed.items.filter(s => isChange(s.payload)))
     state.born = x.wrote(16, state.born ?? theirs)
-    x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled, changes }) }), peer)
+    x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled: acknowledged, changes }) }), peer)
     x.send(Welcome$({ kind: 'Welcome', bond: theirs, life: state.life, last: state.last, own: state.own }), peer)
     x.emit(Attached$({ kind: 'Attached', parent: peer, bond: theirs }))
-    for (const saying of state.owed.items) {
-      say(x, saying)
+    for (const numbered of state.owed.items) {
+      say(x, numbered)
     }
   } else {
     if (x.asked(17, other === null && !state.leaving)) {
@@ -817,24 +820,24 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite/satellite.mu:220 */
+/** spec/satellite/satellite.mu:221 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(18, state.parent === peer)) return x.refuse(18) // an earlier parent
+  if (!x.asked(18, state.parent === peer)) return x.refuse(18) // the peer is not the current parent
   leave(x)
 }
 
-/** spec/satellite/satellite.mu:225 */
+/** spec/satellite/satellite.mu:226 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
-  if (!x.asked(19, state.parent === peer)) return x.refuse(19) // an earlier parent
+  if (!x.asked(19, state.parent === peer)) return x.refuse(19) // the peer is not the current parent
   leave(x)
 }
 
-/** spec/satellite/satellite.mu:243 */
+/** spec/satellite/satellite.mu:244 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
-  if (!x.asked(20, !state.leaving)) return x.refuse(20) // it is leaving already
+  if (!x.asked(20, !state.leaving)) return x.refuse(20) // the satellite is already shutting down
   state.leaving = x.wrote(21, true)
   const p = state.parent
   if (p !== null) {
@@ -845,12 +848,12 @@ function onLeaveParent(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:254 */
+/** spec/satellite/satellite.mu:255 */
 function onFarewell(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
-/** spec/satellite/satellite.mu:262 */
+/** spec/satellite/satellite.mu:263 */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { self } = x
   if (payload.kind === 'ShutdownNode') {
@@ -858,63 +861,75 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   } else if (payload.kind === 'ReloadConfig') {
     x.emit(Deliver$({ kind: 'Deliver', payload, from: self }))
   } else if (payload.kind === 'KillNode') {
-    x.ignore('a satellite has no say over other nodes')
+    x.ignore('a satellite may not kill other nodes')
   } else {
     owe(x, payload)
   }
 }
 
-/** spec/satellite/satellite.mu:288 */
-function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2 }: Down, peer: NodeId): void {
+/** spec/satellite/satellite.mu:289 */
+function onDown(
+  x: SatelliteWork,
+  { place: sequence, payload, from: from2, number: number2 }: Down,
+  peer: NodeId,
+): void {
   const { self, state } = x
-  if (!x.asked(22, state.parent === peer)) return x.refuse(22) // an earlier parent
-  state.last = x.wrote(23, place)
-  x.emit(Reached$({ kind: 'Reached', place }))
+  if (!x.asked(22, state.parent === peer)) return x.refuse(22) // the peer is not the current parent
+  state.last = x.wrote(23, sequence)
+  x.emit(Reached$({ kind: 'Reached', place: sequence }))
   if (x.asked(24, from2 === self)) {
     settle(x, payload, number2)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:295 */
-function onRelayed(x: SatelliteWork, { place, payload, from: from2, stamp }: Relayed, peer: NodeId): void {
+/** spec/satellite/satellite.mu:296 */
+function onRelayed(
+  x: SatelliteWork,
+  { place: sequence, payload, from: from2, stamp: messageId }: Relayed,
+  peer: NodeId,
+): void {
   const { self, state } = x
-  if (!x.asked(25, state.parent === peer)) return x.refuse(25) // an earlier parent
-  state.last = x.wrote(26, place)
-  x.emit(Reached$({ kind: 'Reached', place }))
-  // it was delivered before a gap
-  if (!x.asked(27, !isRepeated(get(state.heard, from2), stamp, payload))) return x.refuse(27)
-  state.heard = x.wrote(28, put(state.heard, from2, furthest(get(state.heard, from2), stamp)))
+  if (!x.asked(25, state.parent === peer)) return x.refuse(25) // the peer is not the current parent
+  state.last = x.wrote(26, sequence)
+  x.emit(Reached$({ kind: 'Reached', place: sequence }))
+  // the message was delivered before a gap
+  if (!x.asked(27, !isRepeated(get(state.heard, from2), messageId, payload))) return x.refuse(27)
+  state.heard = x.wrote(28, put(state.heard, from2, furthest(get(state.heard, from2), messageId)))
   if (x.asked(29, from2 === self)) {
-    settle(x, payload, stamp.number)
+    settle(x, payload, messageId.number)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:312 */
-function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
+/** spec/satellite/satellite.mu:313 */
+function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(30, state.parent === peer)) return x.refuse(30) // an earlier parent
-  state.last = x.wrote(31, place)
+  if (!x.asked(30, state.parent === peer)) return x.refuse(30) // the peer is not the current parent
+  state.last = x.wrote(31, sequence)
 }
 
 /**
  * Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
- * (spec/satellite/satellite.mu:319)
+ * (spec/satellite/satellite.mu:320)
  */
-function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told, gap }: Roster, peer: NodeId): void {
+function onRoster(
+  x: SatelliteWork,
+  { place: sequence, ring, members: all, processes, told: deliveredUpTo, gap }: Roster,
+  peer: NodeId,
+): void {
   const { self, state } = x
-  if (!x.asked(32, state.parent === peer)) return x.refuse(32) // an earlier parent
-  state.last = x.wrote(33, place)
+  if (!x.asked(32, state.parent === peer)) return x.refuse(32) // the peer is not the current parent
+  state.last = x.wrote(33, sequence)
   if (x.asked(34, gap)) {
-    x.emit(Missed$({ kind: 'Missed', place }))
+    x.emit(Missed$({ kind: 'Missed', place: sequence }))
   }
-  for (const saying of state.owed.items) {
-    if (x.asked(35, saying.number <= told)) {
-      settle(x, saying.payload, saying.number)
-      x.emit(Deliver$({ kind: 'Deliver', payload: saying.payload, from: self }))
+  for (const numbered of state.owed.items) {
+    if (x.asked(35, numbered.number <= deliveredUpTo)) {
+      settle(x, numbered.payload, numbered.number)
+      x.emit(Deliver$({ kind: 'Deliver', payload: numbered.payload, from: self }))
       if (x.asked(36, gap)) {
-        x.emit(Missed$({ kind: 'Missed', place }))
+        x.emit(Missed$({ kind: 'Missed', place: sequence }))
       }
     }
   }
@@ -933,12 +948,12 @@ function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told
   if (x.asked(40, fresh2)) {
     x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   }
-  for (const saying2 of state.owed.items) {
-    say(x, saying2)
+  for (const numbered2 of state.owed.items) {
+    say(x, numbered2)
   }
 }
 
-/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:232) */
+/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:233) */
 function leave(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
@@ -951,7 +966,7 @@ function leave(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:256 */
+/** spec/satellite/satellite.mu:257 */
 function forward(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
@@ -962,33 +977,33 @@ function forward(x: SatelliteWork, quorate: boolean): void {
 
 /**
  * Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
- * (spec/satellite/satellite.mu:273)
+ * (spec/satellite/satellite.mu:274)
  */
 function owe(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '274:14'))
-  const saying = Saying$({ number: state.count, payload: asDelivered(payload) })
-  state.owed = x.wrote(4, append(state.owed, saying))
-  say(x, saying)
+  state.count = x.wrote(3, int(state.count + 1, '275:14'))
+  const numbered = Saying$({ number: state.count, payload: asDelivered(payload) })
+  state.owed = x.wrote(4, append(state.owed, numbered))
+  say(x, numbered)
 }
 
 /**
- * Sends a message to the parent, but not before the first `Roster`, which could otherwise acknowledge it out of order.
- * (spec/satellite/satellite.mu:281)
+ * Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
+ * (spec/satellite/satellite.mu:282)
  */
-function say(x: SatelliteWork, saying: Saying): void {
+function say(x: SatelliteWork, numbered: Saying): void {
   const { state } = x
-  if (!x.asked(5, state.parent !== null)) return // it waits for a parent and its roster
+  if (!x.asked(5, state.parent !== null)) return // the message waits for a parent and its first snapshot
   const p = state.parent
   if (p !== null) {
-    if (!x.asked(6, state.last !== null)) return // it waits for a parent and its roster
-    x.send(Up$({ kind: 'Up', saying }), p)
+    if (!x.asked(6, state.last !== null)) return // the message waits for a parent and its first snapshot
+    x.send(Up$({ kind: 'Up', saying: numbered }), p)
   } else {}
 }
 
 /**
  * Handles one of this satellite's own messages that has been delivered back.
- * (spec/satellite/satellite.mu:307)
+ * (spec/satellite/satellite.mu:308)
  */
 function settle(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
@@ -1003,47 +1018,47 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 233, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 234, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 237, column: 8, text: 'armed(farewell)' },
-  /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 276, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
-  /* 5 */ { kind: 'when', file, line: 282, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'it waits for a parent and its roster' },
-  /* 6 */ { kind: 'when', file, line: 282, column: 32, text: 'last is Some(_)', reason: 'it waits for a parent and its roster' },
-  /* 7 */ { kind: 'assign', file, line: 308, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
-  /* 8 */ { kind: 'assign', file, line: 309, column: 5, text: 'own := changed(own, payload)', field: 'own' },
-  /* 9 */ { kind: 'assign', file, line: 194, column: 14, text: 'life := life + 1', field: 'life' },
-  /* 10 */ { kind: 'if', file, line: 199, column: 8, text: 'earlier(reached, theirs) and not leaving' },
-  /* 11 */ { kind: 'if', file, line: 201, column: 10, text: 'other != None' },
-  /* 12 */ { kind: 'assign', file, line: 202, column: 7, text: 'bond := theirs', field: 'bond' },
-  /* 13 */ { kind: 'if', file, line: 204, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 14 */ { kind: 'assign', file, line: 205, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 15 */ { kind: 'assign', file, line: 206, column: 7, text: 'become Bound', field: 'phase' },
-  /* 16 */ { kind: 'assign', file, line: 209, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
-  /* 17 */ { kind: 'if', file, line: 215, column: 10, text: 'other == None and not leaving' },
-  /* 18 */ { kind: 'when', file, line: 221, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 19 */ { kind: 'when', file, line: 226, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 20 */ { kind: 'when', file, line: 244, column: 10, text: 'not leaving', reason: 'it is leaving already' },
-  /* 21 */ { kind: 'assign', file, line: 245, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 22 */ { kind: 'when', file, line: 289, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 23 */ { kind: 'assign', file, line: 290, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 24 */ { kind: 'if', file, line: 292, column: 8, text: 'from == self' },
-  /* 25 */ { kind: 'when', file, line: 296, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 26 */ { kind: 'assign', file, line: 297, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 27 */ { kind: 'when', file, line: 299, column: 10, text: 'not isRepeated(get(heard, from), stamp, payload)', reason: 'it was delivered before a gap' },
-  /* 28 */ { kind: 'assign', file, line: 300, column: 5, text: 'heard[from] := furthest(get(heard, from), stamp)', field: 'heard' },
-  /* 29 */ { kind: 'if', file, line: 301, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'when', file, line: 313, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 31 */ { kind: 'assign', file, line: 314, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 32 */ { kind: 'when', file, line: 320, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 33 */ { kind: 'assign', file, line: 321, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 34 */ { kind: 'if', file, line: 322, column: 8, text: 'gap' },
-  /* 35 */ { kind: 'if', file, line: 325, column: 10, text: 'saying.number <= told' },
-  /* 36 */ { kind: 'if', file, line: 328, column: 12, text: 'gap' },
-  /* 37 */ { kind: 'if', file, line: 333, column: 8, text: 'fresh' },
-  /* 38 */ { kind: 'assign', file, line: 337, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 39 */ { kind: 'assign', file, line: 338, column: 5, text: 'members := all', field: 'members' },
-  /* 40 */ { kind: 'if', file, line: 342, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 234, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 235, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 238, column: 8, text: 'armed(farewell)' },
+  /* 3 */ { kind: 'assign', file, line: 275, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 277, column: 5, text: 'owed := append(owed, numbered)', field: 'owed' },
+  /* 5 */ { kind: 'when', file, line: 283, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 6 */ { kind: 'when', file, line: 283, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 7 */ { kind: 'assign', file, line: 309, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
+  /* 8 */ { kind: 'assign', file, line: 310, column: 5, text: 'own := changed(own, payload)', field: 'own' },
+  /* 9 */ { kind: 'assign', file, line: 195, column: 14, text: 'life := life + 1', field: 'life' },
+  /* 10 */ { kind: 'if', file, line: 200, column: 8, text: 'earlier(reached, theirs) and not leaving' },
+  /* 11 */ { kind: 'if', file, line: 202, column: 10, text: 'other != None' },
+  /* 12 */ { kind: 'assign', file, line: 203, column: 7, text: 'bond := theirs', field: 'bond' },
+  /* 13 */ { kind: 'if', file, line: 205, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 14 */ { kind: 'assign', file, line: 206, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 15 */ { kind: 'assign', file, line: 207, column: 7, text: 'become Bound', field: 'phase' },
+  /* 16 */ { kind: 'assign', file, line: 210, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
+  /* 17 */ { kind: 'if', file, line: 216, column: 10, text: 'other == None and not leaving' },
+  /* 18 */ { kind: 'when', file, line: 222, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 19 */ { kind: 'when', file, line: 227, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 20 */ { kind: 'when', file, line: 245, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
+  /* 21 */ { kind: 'assign', file, line: 246, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 22 */ { kind: 'when', file, line: 290, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 23 */ { kind: 'assign', file, line: 291, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 24 */ { kind: 'if', file, line: 293, column: 8, text: 'from == self' },
+  /* 25 */ { kind: 'when', file, line: 297, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 26 */ { kind: 'assign', file, line: 298, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 27 */ { kind: 'when', file, line: 300, column: 10, text: 'not isRepeated(get(heard, from), messageId, payload)', reason: 'the message was delivered before a gap' },
+  /* 28 */ { kind: 'assign', file, line: 301, column: 5, text: 'heard[from] := furthest(get(heard, from), messageId)', field: 'heard' },
+  /* 29 */ { kind: 'if', file, line: 302, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'when', file, line: 314, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 31 */ { kind: 'assign', file, line: 315, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 32 */ { kind: 'when', file, line: 321, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 33 */ { kind: 'assign', file, line: 322, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 34 */ { kind: 'if', file, line: 323, column: 8, text: 'gap' },
+  /* 35 */ { kind: 'if', file, line: 326, column: 10, text: 'numbered.number <= deliveredUpTo' },
+  /* 36 */ { kind: 'if', file, line: 329, column: 12, text: 'gap' },
+  /* 37 */ { kind: 'if', file, line: 334, column: 8, text: 'fresh' },
+  /* 38 */ { kind: 'assign', file, line: 338, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 39 */ { kind: 'assign', file, line: 339, column: 5, text: 'members := all', field: 'members' },
+  /* 40 */ { kind: 'if', file, line: 343, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
@@ -1066,7 +1081,7 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite/satellite.mu:160 */
+/** spec/satellite/satellite.mu:161 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | LeaveParent | Multicast,
   emits: Detached
@@ -1085,7 +1100,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: '639761599bae83ac377320919c71a4c9a0f26ef45f3dfab31f6a10ee487d32e3',
+  hash: 'da662b5b333c1c80a2deb3668448022711db1f5fda97d4d4edfbb651898f2dee',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

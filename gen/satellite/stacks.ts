@@ -21,8 +21,8 @@ import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payloa
 
 /**
  * The stacks that daemons run for satellites. A parent is a corosync node with two more machines, `ParentWords` and `Parent`. A
- * satellite runs the CPG service on top of its connection to a parent instead of a ring. `Beyond32` (satellite/models/whole-nodes) has both
- * stacks.
+ * satellite runs the CPG service on top of its connection to a parent instead of a ring. `Beyond32` (satellite/models/whole-nodes) has
+ * both stacks.
  */
 
 const file = 'spec/satellite/stacks.mu'
@@ -88,8 +88,8 @@ function react(name: string): Reaction<ParentWordsWork> {
 }
 
 /** spec/satellite/stacks.mu:28 */
-function onTell(x: ParentWordsWork, { word }: Tell): void {
-  const body2 = written(word)
+function onTell(x: ParentWordsWork, { word: content }: Tell): void {
+  const body2 = written(content)
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: GroupMcast$({ kind: 'GroupMcast', group: parents, pid: 1, body: body2, size: sizeOf(body2) }),
@@ -98,12 +98,12 @@ function onTell(x: ParentWordsWork, { word }: Tell): void {
 
 /** spec/satellite/stacks.mu:32 */
 function onDeliver(x: ParentWordsWork, { payload, from: peer }: Deliver): void {
-  if (!x.asked(0, payload.kind === 'GroupMcast')) return x.refuse(0) // it is not for parents
+  if (!x.asked(0, payload.kind === 'GroupMcast')) return x.refuse(0) // the message is not for the parents' group
   if (payload.kind === 'GroupMcast') {
     const { group, body: body2 } = payload
-    if (!x.asked(1, group === parents)) return x.refuse(1) // it is not for parents
-    for (const word of read(body2).items) {
-      x.emit(Told$({ kind: 'Told', word, from: peer }))
+    if (!x.asked(1, group === parents)) return x.refuse(1) // the message is not for the parents' group
+    for (const content of read(body2).items) {
+      x.emit(Told$({ kind: 'Told', word: content, from: peer }))
     }
   } else {}
 }
@@ -115,8 +115,8 @@ const settings: Settings<ParentWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 33, column: 10, text: 'payload is GroupMcast(group, _, body, _) and group == parents', reason: 'it is not for parents' },
-  /* 1 */ { kind: 'when', file, line: 33, column: 55, text: 'group == parents', reason: 'it is not for parents' },
+  /* 0 */ { kind: 'when', file, line: 33, column: 10, text: 'payload is GroupMcast(group, _, body, _) and group == parents', reason: 'the message is not for the parents\' group' },
+  /* 1 */ { kind: 'when', file, line: 33, column: 55, text: 'group == parents', reason: 'the message is not for the parents\' group' },
 ]
 
 const rules: Rules<ParentWordsConfig, ParentWordsState> = {
@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '817c0fd3829aa2ee64864a220fa8fe56480fc978d6f6e5b296084fdb4c46bb4e',
+  hash: 'ebf558880b84c9d7760799a94b755a1f1c61fa3c41a47ee04296c6bc0542a2bf',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -48,7 +48,9 @@ import {
 } from '../survival/situation.ts'
 import type { Service, Survey } from '../survival/survey.ts'
 
-/** What may happen to a cluster at rest, and what that does to it before it reacts. */
+/**
+ * The faults and repairs that may occur in a quiescent cluster, and their effects on its state before it reacts.
+ */
 
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
@@ -73,8 +75,8 @@ export type Event =
   | Rec & { readonly kind: 'FailuresExpire' }
 
 /**
- * What does not change. `attributes` are the transient ones that agents set on each node once it is up.
- * (spec/survival/faults.mu:36)
+ * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
+ * (spec/survival/faults.mu:37)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -157,15 +159,18 @@ const Job$ = maker<Job>(
 )
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
-/** Of these nodes, resources and fence devices. (spec/survival/faults.mu:39) */
+/**
+ * The faults that can occur in this state, limited to the given nodes, resources and fence devices.
+ * (spec/survival/faults.mu:40)
+ */
 export function faultsAt(
-  at2: Situation,
+  cluster: Situation,
   survey: Survey,
   hosts: SortedSet<number>,
   names: SortedSet<string>,
   devices: SortedSet<string>,
 ): List<Event> {
-  const up = members(at2.cib)
+  const up = members(cluster.cib)
   const losable = without(union(survey.available, up), size(up) > 1 ? emptySet<number>() : up)
   let all: List<Event> = new List<Event>(
     intersect(hosts, losable).items.map(h => NodeLost$({ kind: 'NodeLost', host: h })),
@@ -176,7 +181,7 @@ export function faultsAt(
   )
   for (const [name2, service] of pairs(keepKeys(survey.services, names))) {
     for (const h3 of intersect(service.hosts, hosts).items) {
-      if (monitorOf(at2, name2, h3) !== null) {
+      if (monitorOf(cluster, name2, h3) !== null) {
         all = concat(all, failuresOf(name2, h3, service))
       }
     }
@@ -190,19 +195,24 @@ export function faultsAt(
   all = concat(
     all,
     new List<Event>(
-      intersect(ticketsOf(at2.cib), keysOf(at2.cib.tickets)).items.map(
+      intersect(ticketsOf(cluster.cib), keysOf(cluster.cib.tickets)).items.map(
         t => TicketLost$({ kind: 'TicketLost', ticket: t })
       ),
     ),
   )
   all = concat(
     all,
-    new List<Event>(without(devices, at2.silent).items.map(d => DeviceSilent$({ kind: 'DeviceSilent', device: d }))),
+    new List<Event>(
+      without(devices, cluster.silent).items.map(d => DeviceSilent$({ kind: 'DeviceSilent', device: d })),
+    ),
   )
-  return at2.cib.quorate && size(up) > 1 ? append(all, QuorumLost$({ kind: 'QuorumLost' })) : all
+  return cluster.cib.quorate && size(up) > 1 ? append(all, QuorumLost$({ kind: 'QuorumLost' })) : all
 }
 
-/** Devices, connections and what ends with its container always stop. (spec/survival/faults.mu:56) */
+/**
+ * The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
+ * (spec/survival/faults.mu:57)
+ */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
   let all: List<Event> = List.of<Event>(Fails$({ kind: 'Fails', name: name2, host: h }))
@@ -215,21 +225,21 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** spec/survival/faults.mu:64 */
-export function repairsAt(at2: Situation, survey: Survey): List<Event> {
-  let all: List<Event> = new List<Event>(at2.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
+/** The repairs that can occur in this state. (spec/survival/faults.mu:66) */
+export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
+  let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
-    concat(all, new List<Event>(at2.standby.items.map(h2 => StandbyOver$({ kind: 'StandbyOver', host: h2 })))),
-    new List<Event>(at2.maintenance.items.map(h3 => MaintenanceOver$({ kind: 'MaintenanceOver', host: h3 }))),
+    concat(all, new List<Event>(cluster.standby.items.map(h2 => StandbyOver$({ kind: 'StandbyOver', host: h2 })))),
+    new List<Event>(cluster.maintenance.items.map(h3 => MaintenanceOver$({ kind: 'MaintenanceOver', host: h3 }))),
   )
-  all = concat(all, new List<Event>(at2.revoked.items.map(t => TicketBack$({ kind: 'TicketBack', ticket: t }))))
-  if (at2.outvoted) {
+  all = concat(all, new List<Event>(cluster.revoked.items.map(t => TicketBack$({ kind: 'TicketBack', ticket: t }))))
+  if (cluster.outvoted) {
     all = append(all, QuorumBack$({ kind: 'QuorumBack' }))
   }
-  return size(expiring(at2, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
+  return size(expiring(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:72 */
+/** spec/survival/faults.mu:74 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -239,72 +249,82 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:80 */
-export function befallen(at2: Situation, survey: Survey, site: Site_, event: Event): Situation {
+/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:83) */
+export function befallen(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
-    return has(onRing(at2.cib), h)
-      ? parted(at2, without(members(at2.cib), setOf<number>([h])))
-      : disconnected(at2, survey, h)
+    return has(onRing(cluster.cib), h)
+      ? parted(cluster, without(members(cluster.cib), setOf<number>([h])))
+      : disconnected(cluster, survey, h)
   }
   if (event.kind === 'NodeBack') {
     const { host: h2 } = event
-    return returned(at2, site, h2)
+    return returned(cluster, setup, h2)
   }
   if (event.kind === 'Standby') {
     const { host: h3 } = event
-    return marked(alter(at2, { standby: union(at2.standby, setOf<number>([h3])) }), h3, 'standby', true)
+    return marked(alter(cluster, { standby: union(cluster.standby, setOf<number>([h3])) }), h3, 'standby', true)
   }
   if (event.kind === 'StandbyOver') {
     const { host: h4 } = event
-    return marked(alter(at2, { standby: without(at2.standby, setOf<number>([h4])) }), h4, 'standby', false)
+    return marked(alter(cluster, { standby: without(cluster.standby, setOf<number>([h4])) }), h4, 'standby', false)
   }
   if (event.kind === 'Maintenance') {
     const { host: h5 } = event
-    return marked(alter(at2, { maintenance: union(at2.maintenance, setOf<number>([h5])) }), h5, 'maintenance', true)
+    return marked(
+      alter(cluster, { maintenance: union(cluster.maintenance, setOf<number>([h5])) }),
+      h5,
+      'maintenance',
+      true,
+    )
   }
   if (event.kind === 'MaintenanceOver') {
     const { host: h6 } = event
-    return marked(alter(at2, { maintenance: without(at2.maintenance, setOf<number>([h6])) }), h6, 'maintenance', false)
+    return marked(
+      alter(cluster, { maintenance: without(cluster.maintenance, setOf<number>([h6])) }),
+      h6,
+      'maintenance',
+      false,
+    )
   }
   if (event.kind === 'Fails') {
     const { name: name2, host: h7 } = event
-    return crashed(at2, name2, h7)
+    return crashed(cluster, name2, h7)
   }
   if (event.kind === 'KeepsFailing') {
     const { name: name3, host: h8, times } = event
-    return knowing(at2, h8, withCount(ownAt(crashed(at2, name3, h8), h8), name3, times))
+    return knowing(cluster, h8, withCount(ownAt(crashed(cluster, name3, h8), h8), name3, times))
   }
   if (event.kind === 'CannotStart') {
     const { name: name4, host: h9 } = event
-    return crashed(broken(at2, name4, setOf<number>([h9]), 'start'), name4, h9)
+    return crashed(broken(cluster, name4, setOf<number>([h9]), 'start'), name4, h9)
   }
   if (event.kind === 'CannotStop') {
     const { name: name5, host: h10 } = event
-    return crashed(broken(at2, name5, setOf<number>([h10]), 'stop'), name5, h10)
+    return crashed(broken(cluster, name5, setOf<number>([h10]), 'stop'), name5, h10)
   }
-  if (event.kind === 'FailuresExpire') return cleaned(at2, expiring(at2, survey))
-  if (event.kind === 'QuorumLost') return recounted(alter(at2, { outvoted: true }))
-  if (event.kind === 'QuorumBack') return recounted(alter(at2, { outvoted: false }))
+  if (event.kind === 'FailuresExpire') return cleaned(cluster, expiring(cluster, survey))
+  if (event.kind === 'QuorumLost') return recounted(alter(cluster, { outvoted: true }))
+  if (event.kind === 'QuorumBack') return recounted(alter(cluster, { outvoted: false }))
   if (event.kind === 'TicketLost') {
     const { ticket: t } = event
-    return alter(at2, {
-      revoked: union(at2.revoked, setOf<string>([t])),
-      cib: alter(at2.cib, { tickets: dropKeys(at2.cib.tickets, setOf<string>([t])) }),
+    return alter(cluster, {
+      revoked: union(cluster.revoked, setOf<string>([t])),
+      cib: alter(cluster.cib, { tickets: dropKeys(cluster.cib.tickets, setOf<string>([t])) }),
     })
   }
   if (event.kind === 'TicketBack') {
     const { ticket: t2 } = event
-    return alter(at2, {
-      revoked: without(at2.revoked, setOf<string>([t2])),
-      cib: alter(at2.cib, { tickets: merge(at2.cib.tickets, mapOf<string, boolean>([[t2, false]])) }),
+    return alter(cluster, {
+      revoked: without(cluster.revoked, setOf<string>([t2])),
+      cib: alter(cluster.cib, { tickets: merge(cluster.cib.tickets, mapOf<string, boolean>([[t2, false]])) }),
     })
   }
   const { device: d } = event
-  return alter(at2, { silent: union(at2.silent, setOf<string>([d])) })
+  return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, once what was under way is over. (spec/survival/faults.mu:102) */
+/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:105) */
 export function asRecorded(cib: Cib): Situation {
   return alter(situationOf(alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => rested(n))) })), {
     silent: setOf<string>(
@@ -313,82 +333,87 @@ export function asRecorded(cib: Cib): Situation {
   })
 }
 
-/** A device that no node could start will not answer either. (spec/survival/faults.mu:108) */
+/**
+ * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
+ * (spec/survival/faults.mu:111)
+ */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '110:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '113:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
- * With all nodes up and all tickets granted. Failures, standby and maintenance stay.
- * (spec/survival/faults.mu:113)
+ * Brings all nodes up and grants all tickets. Failures, standby and maintenance remain.
+ * (spec/survival/faults.mu:116)
  */
-export function gathered(at2: Situation, site: Site_): Situation {
-  let at3: Situation = at2
+export function gathered(cluster: Situation, setup: Site_): Situation {
+  let cluster2: Situation = cluster
   const satellites = setOf<number>(
-    indices(at3.cib.nodes).items.filter(h => isSatellite(itemAt(at3.cib.nodes, h, '114:73'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '117:78'))),
   )
-  for (const h2 of union(onRing(at3.cib), satellites).items) {
-    if (!isUp(itemAt(at3.cib.nodes, h2, '116:17'))) {
-      at3 = returned(at3, site, h2)
+  for (const h2 of union(onRing(cluster2.cib), satellites).items) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '119:17'))) {
+      cluster2 = returned(cluster2, setup, h2)
     }
   }
-  for (const h3 of union(onRing(at3.cib), satellites).items) {
-    at3 = alter(at3, {
-      cib: alter(at3.cib, {
+  for (const h3 of union(onRing(cluster2.cib), satellites).items) {
+    const transient = lacking(
+      concat(itemAt(cluster2.cib.nodes, h3, '122:29').transient, itemAt(setup.attributes, h3, '122:62')),
+      setOf<string>(['shutdown', 'terminate']),
+    )
+    cluster2 = alter(cluster2, {
+      cib: alter(cluster2.cib, {
         nodes: replaceAt(
-          at3.cib.nodes,
+          cluster2.cib.nodes,
           h3,
-          present(
-            itemAt(at3.cib.nodes, h3, '121:7'),
-            alter(ownAt(at3, h3), {
-              transient: lacking(
-                concat(itemAt(at3.cib.nodes, h3, '125:35').transient, itemAt(site.attributes, h3, '125:63')),
-                setOf<string>(['shutdown', 'terminate']),
-              ),
-            }),
-          ),
-          '120:5',
+          present(itemAt(cluster2.cib.nodes, h3, '123:37'), alter(ownAt(cluster2, h3), { transient })),
+          '123:5',
         ),
       }),
     })
   }
-  at3 = alter(at3, {
-    cib: alter(at3.cib, { tickets: mapOf<string, boolean>(ticketsOf(at3.cib).items.map(t => [t, false] as const)) }),
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, {
+      tickets: mapOf<string, boolean>(ticketsOf(cluster2.cib).items.map(t => [t, false] as const)),
+    }),
   })
-  at3 = alter(at3, { cib: alter(at3.cib, { panics: true }) })
-  at3 = recounted(at3)
-  return at3
+  cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { panics: true }) })
+  cluster2 = recounted(cluster2)
+  return cluster2
 }
 
 /**
- * The same state under another configuration, which may have fewer resources. If it has lost its fence devices, the engine is told
- * of a watchdog instead: whether a fencing succeeds is the fencer's to say. (spec/survival/faults.mu:135)
+ * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
+ * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
+ * (spec/survival/faults.mu:132)
  */
-export function confined(at2: Situation, other: Cib): Situation {
-  const gone = without(
-    setOf<string>(at2.cib.resources.items.map(r => r.name)),
+export function confined(cluster: Situation, other: Cib): Situation {
+  const removed = without(
+    setOf<string>(cluster.cib.resources.items.map(r => r.name)),
     setOf<string>(other.resources.items.map(r2 => r2.name)),
   )
-  const armed = optionsOf(at2.cib).devices && !optionsOf(other).devices
+  const lostDevices = optionsOf(cluster.cib).devices && !optionsOf(other).devices
   const watchdog = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
     values: mapOf<string, Value>([['have-watchdog', yes]]),
   })
-  return alter(at2, {
-    cib: alter(at2.cib, {
-      settings: armed ? concat(List.of<Block>(watchdog), other.settings) : other.settings,
+  return alter(cluster, {
+    cib: alter(cluster.cib, {
+      settings: lostDevices ? concat(List.of<Block>(watchdog), other.settings) : other.settings,
       resourceDefaults: other.resourceDefaults,
       resources: other.resources,
       constraints: other.constraints,
-      nodes: new List<NodeEntry>(at2.cib.nodes.items.map(n => unaware(n, gone))),
+      nodes: new List<NodeEntry>(cluster.cib.nodes.items.map(n => unaware(n, removed))),
     }),
   })
 }
 
-/** spec/survival/faults.mu:150 */
+/**
+ * Removes the failures, promotion scores and history of these resources from a node.
+ * (spec/survival/faults.mu:148)
+ */
 export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
     failures: new List<Failures>(node.failures.items.filter(f => !has(names, f.name))),
@@ -403,7 +428,7 @@ export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   })
 }
 
-/** spec/survival/faults.mu:160 */
+/** spec/survival/faults.mu:158 */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -414,15 +439,15 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
       const { _1: t2 } = c
       all = union(all, setOf<string>([t2.ticket]))
     } else {
-      // it names none
+      // the constraint names no ticket
     }
   }
   return all
 }
 
 /**
- * The numbers of past calls mean nothing beside what comes now; the order says enough.
- * (spec/survival/faults.mu:173)
+ * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
+ * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:172)
  */
 export function rested(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -436,105 +461,123 @@ export function rested(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:180 */
+/** spec/survival/faults.mu:179 */
 export function over(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
-/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:186) */
+/**
+ * The cluster as the partition `side` sees it, once it has lost all other members.
+ * (spec/survival/faults.mu:185)
+ */
 export function parted(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
-  let at2: Situation = alter(given2, { away: union(given2.away, others) })
+  let cluster: Situation = alter(given2, { away: union(given2.away, others) })
   for (const h of others.items) {
-    at2 = alter(at2, {
-      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '189:47')), '189:21') }),
+    cluster = alter(cluster, {
+      cib: alter(cluster.cib, {
+        nodes: replaceAt(cluster.cib.nodes, h, absent(itemAt(cluster.cib.nodes, h, '188:52')), '188:21'),
+      }),
     })
   }
-  return recounted(at2)
+  return recounted(cluster)
 }
 
 /**
- * The connection to a node beyond the ring fails. A guest comes back with its container; a remote node stays away.
- * (spec/survival/faults.mu:194)
+ * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
+ * (spec/survival/faults.mu:193)
  */
-export function disconnected(at2: Situation, survey: Survey, h: number): Situation {
-  let at3: Situation = at2
-  const node = itemAt(at3.cib.nodes, h, '195:14')
+export function disconnected(cluster: Situation, survey: Survey, h: number): Situation {
+  let cluster2: Situation = cluster
+  const node = itemAt(cluster2.cib.nodes, h, '194:14')
   if (isSatellite(node)) {
-    at3 = alter(at3, { cib: alter(at3.cib, { nodes: replaceAt(at3.cib.nodes, h, absent(node), '198:5') }) })
-    at3 = alter(at3, { away: union(at3.away, setOf<number>([h])) })
-    return at3
+    cluster2 = alter(cluster2, {
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, absent(node), '197:5') }),
+    })
+    cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
+    return cluster2
   }
   for (const [name2, service] of pairs(keepKeys(survey.services, setOf<string>([node.name])))) {
     for (const n of service.hosts.items) {
-      at3 = crashed(at3, name2, n)
+      cluster2 = crashed(cluster2, name2, n)
     }
   }
-  if (!optionsOf(at3.cib).fencing) {
-    at3 = alter(at3, { cib: alter(at3.cib, { nodes: replaceAt(at3.cib.nodes, h, down(node), '205:38') }) })
+  if (!optionsOf(cluster2.cib).fencing) {
+    cluster2 = alter(cluster2, {
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, down(node), '204:43') }),
+    })
   }
-  at3 = kindOf(node) === 'remote'
-    ? broken(alter(at3, { away: union(at3.away, setOf<number>([h])) }), node.name, onRing(at3.cib), 'start')
-    : at3
-  return at3
+  cluster2 = kindOf(node) === 'remote'
+    ? broken(
+        alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) }),
+        node.name,
+        onRing(cluster2.cib),
+        'start',
+      )
+    : cluster2
+  return cluster2
 }
 
 /**
- * It remembers nothing. Whoever brings a remote node back cleans up its connection.
- * (spec/survival/faults.mu:212)
+ * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
+ * (spec/survival/faults.mu:211)
  */
-export function returned(given2: Situation, site: Site_, h: number): Situation {
-  const node = itemAt(given2.cib.nodes, h, '213:14')
-  let at2: Situation = alter(given2, {
-    away: without(given2.away, setOf<number>([h])),
-    defects: only(given2.defects, d => d.host !== h && d.name !== node.name),
-  })
-  at2 = alter(at2, {
-    cib: alter(at2.cib, {
+export function returned(cluster: Situation, setup: Site_, h: number): Situation {
+  let cluster2: Situation = cluster
+  const node = itemAt(cluster2.cib.nodes, h, '212:14')
+  cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
+  cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, {
       nodes: replaceAt(
-        at2.cib.nodes,
+        cluster2.cib.nodes,
         h,
         present(
           alter(node, { promotions: List.of<Promotion>() }),
           alter(untouched, {
             transient: lacking(
-              itemAt(site.attributes, h, '220:41'),
+              itemAt(setup.attributes, h, '217:41'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '218:3',
+        '215:3',
       ),
     }),
   })
-  return kindOf(node) === 'cluster' ? recounted(at2) : cleaned(at2, setOf<string>([node.name]))
+  if (kindOf(node) === 'cluster') {
+    cluster2 = recounted(cluster2)
+  } else {
+    cluster2 = cleaned(cluster2, setOf<string>([node.name]))
+  }
+  return cluster2
 }
 
-/** spec/survival/faults.mu:225 */
-export function marked(at2: Situation, h: number, name2: string, raised: boolean): Situation {
-  let at3: Situation = at2
-  at3 = alter(at3, {
-    cib: alter(at3.cib, {
-      nodes: replaceAt(at3.cib.nodes, h, flagged(itemAt(at3.cib.nodes, h, '226:30'), name2, raised), '226:3'),
+/** spec/survival/faults.mu:222 */
+export function marked(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
+  let cluster2: Situation = cluster
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, {
+      nodes: replaceAt(cluster2.cib.nodes, h, flagged(itemAt(cluster2.cib.nodes, h, '223:35'), name2, isSet), '223:3'),
     }),
   })
-  return at3
+  return cluster2
 }
 
-/** spec/survival/faults.mu:231 */
-export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
-  return alter(at2, {
-    defects: union(at2.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:229) */
+export function broken(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
+  return alter(cluster, {
+    defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
   })
 }
 
 /**
- * The monitor that would notice a failure. A connection that breaks is noticed without one.
- * (spec/survival/faults.mu:235)
+ * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
+ * (spec/survival/faults.mu:233)
  */
-export function monitorOf(at2: Situation, name2: string, h: number): Job | null {
+export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
-    new List<History>(ownAt(at2, h).histories.items.filter(one => one.name === name2 && runs(one.outcomes))),
+    new List<History>(ownAt(cluster, h).histories.items.filter(one => one.name === name2 && runs(one.outcomes))),
   )
   if (history !== null) {
     const o = last(
@@ -546,7 +589,7 @@ export function monitorOf(at2: Situation, name2: string, h: number): Job | null 
   return null
 }
 
-/** spec/survival/faults.mu:247 */
+/** spec/survival/faults.mu:245 */
 export function monitoring(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -562,43 +605,52 @@ export function monitoring(of2: History, interval: number, expected: number): Jo
   })
 }
 
-/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:262) */
-export function crashed(at2: Situation, name2: string, h: number): Situation {
-  const job = monitorOf(at2, name2, h)
+/**
+ * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
+ * (spec/survival/faults.mu:260)
+ */
+export function crashed(cluster: Situation, name2: string, h: number): Situation {
+  const job = monitorOf(cluster, name2, h)
   if (job !== null) return knowing(
-    at2,
+    cluster,
     h,
     ended(
-      sorted(ownAt(at2, h)),
+      sorted(ownAt(cluster, h)),
       job,
-      Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: at2.cib.now, reason: '' }),
+      Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: cluster.cib.now, reason: '' }),
       false,
     ),
   )
-  return at2
+  return cluster
 }
 
-/** A failed stop does not expire. (spec/survival/faults.mu:278) */
-export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
+/**
+ * The resources that have failures and a failure-timeout. A failed stop does not expire.
+ * (spec/survival/faults.mu:276)
+ */
+export function expiring(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
       ([name2, s]) => s.expires &&
-        !at2.defects.items.some(d => d.name === name2 && d.task === 'stop') &&
-        at2.cib.nodes.items.some(n => isUp(n) && n.failures.items.some(f => f.name === name2))
+        !cluster.defects.items.some(d => d.name === name2 && d.task === 'stop') &&
+        cluster.cib.nodes.items.some(n => isUp(n) && n.failures.items.some(f => f.name === name2))
     ).map(([name2, s]) => name2),
   )
 }
 
-/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:288) */
-export function cleaned(at2: Situation, names: SortedSet<string>): Situation {
-  let at3: Situation = at2
-  for (const h of indices(at3.cib.nodes).items) {
+/**
+ * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
+ * (spec/survival/faults.mu:286)
+ */
+export function cleaned(cluster: Situation, names: SortedSet<string>): Situation {
+  let cluster2: Situation = cluster
+  for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(ownOf(itemAt(at3.cib.nodes, h, '291:33')).failures.items.map(f => f.name)),
+      setOf<string>(ownOf(itemAt(cluster2.cib.nodes, h, '289:33')).failures.items.map(f => f.name)),
     ).items) {
-      at3 = knowing(at3, h, forgiven(ownAt(at3, h), name2))
+      cluster2 = knowing(cluster2, h, forgiven(ownAt(cluster2, h), name2))
     }
   }
-  return at3
+  return cluster2
 }

@@ -6,14 +6,17 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
 import { type Situation, members } from '../survival/situation.ts'
 
-/** Whether a node can be fenced, by which devices, and who is first when two nodes fence each other. */
+/**
+ * Fencing as the search models it: whether a node can be fenced, by which devices, and whether two nodes can fence each other at once.
+ */
 
 const file = 'spec/survival/fencer.mu'
 const { itemAt, min, sum } = partialOps(file)
 
 /**
- * A device as it acts on one node. `hosts` may use it; one that is not `real` reports success and does nothing. It waits for
- * `delay` ms, and with `random` for some time more. (spec/survival/fencer.mu:7)
+ * A fence device, as configured for one target. The nodes in `hosts` may use it. A device that is not `real` reports success and does
+ * nothing. It waits for `delay` ms, and with `random` for an additional random time.
+ * (spec/survival/fencer.mu:7)
  */
 export type Device = Rec & {
   readonly name: string
@@ -24,9 +27,9 @@ export type Device = Rec & {
 }
 
 /**
- * For each node its levels, in the order in which they are tried; all devices of a level have to succeed. Without a topology
- * each device is a level. With `watchdog` a node that nobody hears resets itself; with `priorities` the busier node is spared longer.
- * (spec/survival/fencer.mu:11)
+ * The fencing topology. `levels` has the levels of each node, in the order in which they are tried. All devices of a level must succeed.
+ * Without a topology, each device is a level. With `watchdog`, an isolated node resets itself. With `priorities`, the fencing of the
+ * node with the higher resource priority is delayed. (spec/survival/fencer.mu:12)
  */
 export type Fencer = Rec & {
   readonly levels: List<List<List<Device>>>
@@ -58,42 +61,42 @@ export const FencerShape: RecordShape = {
   ],
 }
 
-/** The first level that succeeds. (spec/survival/fencer.mu:14) */
-export function levelFor(fencer: Fencer, at2: Situation, target: number): List<Device> | null {
-  const up = members(at2.cib)
+/** The first level whose devices all respond and can be used by an online member. (spec/survival/fencer.mu:15) */
+export function levelFor(fencer: Fencer, cluster: Situation, target: number): List<Device> | null {
+  const up = members(cluster.cib)
   return first(
     new List<List<Device>>(
-      itemAt(fencer.levels, target, '17:25').items.filter(
-        level => level.items.every(d => !has(at2.silent, d.name) && meets(d.hosts, up))
+      itemAt(fencer.levels, target, '18:25').items.filter(
+        level => level.items.every(d => !has(cluster.silent, d.name) && meets(d.hosts, up))
       ),
     ),
   )
 }
 
-/** Whether the cluster is told that the node was fenced. (spec/survival/fencer.mu:22) */
-export function confirms(fencer: Fencer, at2: Situation, target: number): boolean {
-  return fencer.watchdog || levelFor(fencer, at2, target) !== null
+/** Whether the fencing of the node is reported as successful. (spec/survival/fencer.mu:23) */
+export function confirms(fencer: Fencer, cluster: Situation, target: number): boolean {
+  return fencer.watchdog || levelFor(fencer, cluster, target) !== null
 }
 
-/** Whether that is true. (spec/survival/fencer.mu:25) */
-export function kills(fencer: Fencer, at2: Situation, target: number): boolean {
-  const level = levelFor(fencer, at2, target)
+/** Whether fencing really stops the node. (spec/survival/fencer.mu:26) */
+export function kills(fencer: Fencer, cluster: Situation, target: number): boolean {
+  const level = levelFor(fencer, cluster, target)
   if (level !== null) return level.items.some(d => d.real)
   return fencer.watchdog
 }
 
 /**
- * Whether two nodes that fence each other, each in its own situation, may both succeed.
- * (spec/survival/fencer.mu:31)
+ * Whether two nodes that fence each other may both succeed. `one` and `other` are their views of the cluster.
+ * (spec/survival/fencer.mu:32)
  */
 export function races(fencer: Fencer, one: Situation, other: Situation): boolean {
   if (size(members(one.cib)) !== 1 || size(members(other.cib)) !== 1 || fencer.priorities) {
     return false
   }
-  const there = levelFor(fencer, one, min(members(other.cib), '35:37')) ?? List.of<Device>()
-  const back = levelFor(fencer, other, min(members(one.cib), '36:38')) ?? List.of<Device>()
-  return there.items.some(d => d.real) &&
-    back.items.some(d2 => d2.real) &&
-    !concat(there, back).items.some(d3 => d3.random) &&
-    sum(there.items.map(d4 => d4.delay), '41:11') === sum(back.items.map(d5 => d5.delay), '41:44')
+  const forward = levelFor(fencer, one, min(members(other.cib), '36:39')) ?? List.of<Device>()
+  const backward = levelFor(fencer, other, min(members(one.cib), '37:42')) ?? List.of<Device>()
+  return forward.items.some(d => d.real) &&
+    backward.items.some(d2 => d2.real) &&
+    !concat(forward, backward).items.some(d3 => d3.random) &&
+    sum(forward.items.map(d4 => d4.delay), '42:11') === sum(backward.items.map(d5 => d5.delay), '42:46')
 }

@@ -41,15 +41,18 @@ import {
 import { isTired, recorded, remedyOf } from '../policy/unpack/failures.ts'
 import { instances, promotions } from '../policy/unpack/resources.ts'
 
-/** What does not run, or is not promoted, in a cluster that has come to rest, and why. */
+/** Finds the resources that are not running, or not promoted, in a quiescent cluster, and explains why. */
 
 const file = 'spec/survival/lacks.mu'
 const { itemAt, nested, round, sum, valueAt } = partialOps(file)
 
-/** That a primitive runs somewhere; with `leads`, in the role Promoted. (spec/survival/lacks.mu:12) */
+/**
+ * The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted.
+ * (spec/survival/lacks.mu:12)
+ */
 export type Goal = Rec & { readonly name: string; readonly leads: boolean }
 
-/** spec/survival/lacks.mu:14 */
+/** The reason why a resource cannot run, or be promoted, on one node. (spec/survival/lacks.mu:15) */
 export type Obstacle =
   | Rec & { readonly kind: 'Threshold'; readonly name: string }
   | Rec & { readonly kind: 'Banned'; readonly constraint: string }
@@ -61,10 +64,10 @@ export type Obstacle =
   | Rec & { readonly kind: 'Scored'; readonly because: string }
   | Rec & { readonly kind: 'Unexplained' }
 
-/** spec/survival/lacks.mu:31 */
+/** spec/survival/lacks.mu:33 */
 export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
 
-/** spec/survival/lacks.mu:33 */
+/** The reason why a goal is not met. (spec/survival/lacks.mu:36) */
 export type Cause =
   | Rec & { readonly kind: 'Disabled' }
   | Rec & { readonly kind: 'Unmanaged' }
@@ -74,7 +77,10 @@ export type Cause =
   | Rec & { readonly kind: 'TicketOwned'; readonly ticket: string }
   | Rec & { readonly kind: 'Barred'; readonly bars: List<Bar> }
 
-/** `followers` are missing only because `goal` is. (spec/survival/lacks.mu:43) */
+/**
+ * A goal that is not met. The goals in `dependents` are unmet only because this one is.
+ * (spec/survival/lacks.mu:46)
+ */
 export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
 
 export const GoalShape: RecordShape = {
@@ -152,7 +158,10 @@ const Scored$ = maker<Obstacle>('kind', 'because')
 const Unexplained$ = maker<Obstacle>('kind')
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** `missing` has an instance for each goal that is not met. (spec/survival/lacks.mu:46) */
+/**
+ * Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
+ * (spec/survival/lacks.mu:49)
+ */
 export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
   const awaited = mapValues(
@@ -160,21 +169,21 @@ export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lac
     (r2, g2) => new List<Goal>(
       needs(work, g2, r2).items.filter(
         n => has(keysOf(missing), n) &&
-          (!suffices(valueAt(causes, g2, '52:50')) ||
-            same(valueAt(causes, n, '52:64'), valueAt(causes, g2, '52:77')) &&
-              !same(valueAt(causes, g2, '52:91'), Disabled$({ kind: 'Disabled' })))
+          (!suffices(valueAt(causes, g2, '55:50')) ||
+            same(valueAt(causes, n, '55:64'), valueAt(causes, g2, '55:77')) &&
+              !same(valueAt(causes, g2, '55:91'), Disabled$({ kind: 'Disabled' })))
       ),
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
   return new List<Lack>(
-    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '60:11'), g4)), ([g4, r3]) => [r3]).map(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '63:11'), g4)), ([g4, r3]) => [r3]).map(
       ([g4, r3]) => Lack$({
         goal: g4,
-        cause: valueAt(causes, g4, '58:26'),
+        cause: valueAt(causes, g4, '61:26'),
         followers: new List<Goal>(
           sortBy(
-            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '58:88'), g4)),
+            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '61:88'), g4)),
             ([f, i]) => [i],
           ).map(([f, i]) => f),
         ),
@@ -183,11 +192,14 @@ export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lac
   )
 }
 
-/** Whether it would be missing even if all that it needs were there. (spec/survival/lacks.mu:66) */
+/**
+ * Whether this cause would keep the goal unmet even if all its prerequisites were met.
+ * (spec/survival/lacks.mu:69)
+ */
 export function suffices(cause: Cause): boolean {
   if (cause.kind === 'Barred') {
-    const { bars } = cause
-    return bars.items.every(
+    const { bars: obstacles } = cause
+    return obstacles.items.every(
       b => b.obstacle.kind === 'Threshold' ||
         b.obstacle.kind === 'Banned' ||
         same(b.obstacle, Unlisted$({ kind: 'Unlisted' })) ||
@@ -198,23 +210,25 @@ export function suffices(cause: Cause): boolean {
 }
 
 /**
- * The end of a chain of goals that wait for each other; of a cycle its least member.
- * (spec/survival/lacks.mu:74)
+ * The end of a chain of goals that wait for each other. For a cycle, it is the least member.
+ * (spec/survival/lacks.mu:77)
  */
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
-  let at2: Goal = goal
-  for (let turn = 0; size(valueAt(awaited, at2, '77:9')) !== 0 && !has(toSet(path), at2); turn++) {
-    round(turn, 100000, '77:3')
-    path = append(path, at2)
-    at2 = itemAt(valueAt(awaited, at2, '79:11'), 0, '79:11')
+  let current: Goal = goal
+  for (let turn = 0; size(valueAt(awaited, current, '80:9')) !== 0 && !has(toSet(path), current); turn++) {
+    round(turn, 100000, '80:3')
+    path = append(path, current)
+    current = itemAt(valueAt(awaited, current, '82:16'), 0, '82:16')
   }
-  return size(valueAt(awaited, at2, '81:13')) === 0 ? at2 : first(without(toSet(path), toSet(before(path, at2)))) ?? at2
+  return size(valueAt(awaited, current, '84:13')) === 0
+    ? current
+    : first(without(toSet(path), toSet(before(path, current)))) ?? current
 }
 
-/** spec/survival/lacks.mu:84 */
+/** spec/survival/lacks.mu:87 */
 export function causeOf(work: Work_, goal: Goal, r: number): Cause {
-  const resource = itemAt(work.resources, r, '85:18')
+  const resource = itemAt(work.resources, r, '88:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
   }
@@ -224,181 +238,192 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
   if (!work.options.quorate && work.options.policy !== 'Ignore') {
     return Inquorate$({ kind: 'Inquorate' })
   }
-  const line = lineOf(work, r)
+  const ancestry = lineOf(work, r)
   const tickets = new List<string>(
-    work.tickets.items.filter(t => has(line, t.resource) && get(work.cib.tickets, t.ticket) !== false).map(
+    work.tickets.items.filter(t => has(ancestry, t.resource) && get(work.cib.tickets, t.ticket) !== false).map(
       t => t.ticket
     ),
   )
   if (size(tickets) !== 0) {
-    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '96:48') })
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '99:48') })
   }
   const owned = new List<string>(
-    excludedIn(work.cib).items.filter(t2 => subjectsOf(work, t2).items.some(s => has(line, s))).map(t2 => t2.ticket),
+    excludedIn(work.cib).items.filter(t2 => subjectsOf(work, t2).items.some(s => has(ancestry, s))).map(
+      t2 => t2.ticket
+    ),
   )
   if (size(owned) !== 0) {
-    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '98:47') })
+    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '101:47') })
   }
-  if (line.items.some(i => !itemAt(work.resources, i, '99:28').managed)) {
+  if (ancestry.items.some(i => !itemAt(work.resources, i, '102:32').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
   return Barred$({ kind: 'Barred', bars: goal.leads ? barsToPromotion(work, r) : barsTo(work, r) })
 }
 
-/** spec/survival/lacks.mu:103 */
+/** spec/survival/lacks.mu:106 */
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '105:26').target === unpromoted || promotions(work, top) === 0
+    return itemAt(work.resources, r, '108:26').target === unpromoted || promotions(work, top) === 0
   }
   return work.options.stopAll ||
-    itemAt(work.resources, r, '108:10').target === stopped ||
-    itemAt(work.resources, top, '109:10').sort === 'Clone' && instances(work, top) === 0
+    itemAt(work.resources, r, '111:10').target === stopped ||
+    itemAt(work.resources, top, '112:10').sort === 'Clone' && instances(work, top) === 0
 }
 
-/** A resource and its parents. (spec/survival/lacks.mu:113) */
+/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:116) */
 export function lineOf(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '113:49').parent
+      const p = itemAt(work.resources, r, '116:49').parent
       if (p !== null) return union(setOf<number>([r]), lineOf(work, p))
       return setOf<number>([r])
     },
-    '113:1',
+    '116:1',
   )
 }
 
-/** What keeps it from each node that is up and of the right kind. (spec/survival/lacks.mu:121) */
+/**
+ * The obstacle to starting the resource on each available node of a suitable kind.
+ * (spec/survival/lacks.mu:124)
+ */
 export function barsTo(work: Work_, r: number): List<Bar> {
-  const resource = itemAt(work.resources, r, '122:18')
+  const resource = itemAt(work.resources, r, '125:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
-  const said = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
+  const reasons = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
   return new List<Bar>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '129:21')) &&
-        (!ringOnly || itemAt(work.hosts, h, '130:28').reach === 'Member') &&
-        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '131:72').closed)
-    ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, said) })),
+      h => available(itemAt(work.hosts, h, '132:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '133:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '134:72').closed)
+    ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, reasons) })),
   )
 }
 
-/** spec/survival/lacks.mu:135 */
+/** spec/survival/lacks.mu:138 */
 export function bundleOf(work: Work_, h: number): number | null {
-  const c = itemAt(work.hosts, h, '135:47').connection
-  if (c !== null) return itemAt(work.resources, c, '136:14').bundle
+  const c = itemAt(work.hosts, h, '138:47').connection
+  if (c !== null) return itemAt(work.resources, c, '139:14').bundle
   return null
 }
 
-/** spec/survival/lacks.mu:140 */
-export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>): Obstacle {
-  const line = lineOf(work, r)
-  const spots = new List<Spot>(
+/** spec/survival/lacks.mu:143 */
+export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reason>): Obstacle {
+  const ancestry = lineOf(work, r)
+  const locations = new List<Spot>(
     sortBy(
       work.locations.items.filter(
-        l => has(line, l.resource) && l.role !== promoted && itemAt(l.scores, h, '145:57') !== null
+        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '148:61') !== null
       ),
-      l => [itemAt(l.scores, h, '146:8') ?? 0],
+      l => [itemAt(l.scores, h, '149:8') ?? 0],
     ),
   )
-  if (size(spots) !== 0 &&
-    (itemAt(itemAt(spots, 0, '148:23').scores, h, '148:23') === negate(infinity) ||
-      sum(spots.items.map(l2 => itemAt(l2.scores, h, '148:69') ?? 0), '148:64') < 0)) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(spots, 0, '149:31').name })
+  if (size(locations) !== 0 &&
+    (itemAt(itemAt(locations, 0, '151:27').scores, h, '151:27') === negate(infinity) ||
+      sum(locations.items.map(l2 => itemAt(l2.scores, h, '151:77') ?? 0), '151:72') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '152:31').name })
   }
   if (isTired(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '151:51').name })
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '154:51').name })
   }
-  if (size(spots) === 0 &&
+  if (size(locations) === 0 &&
     !work.options.symmetric &&
-    !itemAt(work.hosts, h, '152:57').closed &&
-    itemAt(work.resources, r, '152:82').container === null) {
+    !itemAt(work.hosts, h, '155:61').closed &&
+    itemAt(work.resources, r, '155:86').container === null) {
     return Unlisted$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
-    sortBy(said.items.filter(e => e.host === h && e.score < 0 && e.because !== 'target-role'), e => [e.score]).map(
+    sortBy(reasons.items.filter(e => e.host === h && e.score < 0 && e.because !== 'target-role'), e => [e.score]).map(
       e => e.because
     ),
   )
   const orders = ordersBefore(work, r)
-  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '157:41').place !== null) {
-    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '158:31').name })
+  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '160:41').place !== null) {
+    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '161:31').name })
   }
   if (size(against) === 0 && isGivenUp(work, r)) {
     return GivenUp$({ kind: 'GivenUp' })
   }
-  const pulls = new List<string>(
-    work.colocations.items.filter(c => c.explicit && has(line, c.dependent) && abs(c.score) >= infinity).map(
+  const colocations = new List<string>(
+    work.colocations.items.filter(c => c.explicit && has(ancestry, c.dependent) && abs(c.score) >= infinity).map(
       c => c.name
     ),
   )
-  const because = first(concat(against, pulls))
+  const because = first(concat(against, colocations))
   if (because !== null) return work.colocations.items.some(c2 => c2.name === because)
     ? Colocated$({ kind: 'Colocated', constraint: because })
     : Scored$({ kind: 'Scored', because })
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-/** spec/survival/lacks.mu:170 */
+/** spec/survival/lacks.mu:173 */
 export function isGivenUp(work: Work_, r: number): boolean {
   return indices(work.hosts).items.some(
     h => recorded(work, r, h).items.some(o => o.latest && remedyOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 
-/** spec/survival/lacks.mu:174 */
+/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:178) */
 export function barsToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '175:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '179:57').entry && size(i.active) !== 0),
   )
   return new List<Bar>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '178:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '179:21'))
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '182:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '183:21'))
     ).map(h => Bar$({ host: h, obstacle: unpromotedOn(work, r, h) })),
   )
 }
 
-/** spec/survival/lacks.mu:183 */
+/** spec/survival/lacks.mu:187 */
 export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
-  const line = lineOf(work, r)
-  if (!itemAt(work.cib.nodes, h, '185:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '185:54').name && p.score >= 0
+  const ancestry = lineOf(work, r)
+  if (!itemAt(work.cib.nodes, h, '189:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '189:54').name && p.score >= 0
   )) {
     return Unwilling$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '188:98') ?? 0) < 0
+      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '192:102') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '189:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '193:45') })
   }
-  const pulls = new List<string>(
+  const colocations = new List<string>(
     sortBy(
       work.colocations.items.filter(
         c => c.explicit &&
-          (has(line, c.dependent) && c.dependentRole === promoted || has(line, c.primary) && c.primaryRole === promoted)
+          (has(ancestry, c.dependent) && c.dependentRole === promoted ||
+            has(ancestry, c.primary) && c.primaryRole === promoted)
       ),
-      c => [has(line, c.dependent) ? 0 : 1],
+      c => [has(ancestry, c.dependent) ? 0 : 1],
     ).map(c => c.name),
   )
-  return size(pulls) === 0
+  return size(colocations) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '197:69') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '201:75') })
 }
 
-/** spec/survival/lacks.mu:202 */
+/**
+ * The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
+ * (spec/survival/lacks.mu:207)
+ */
 export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '203:16').entry))
+  const ancestry = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '208:20').entry))
   let all: List<Goal> = new List<Goal>(
-    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '204:25').name, leads: false })),
+    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '209:25').name, leads: false })),
   )
   for (const c of work.cib.constraints.items) {
     matched: {
       if (c.kind === 'Together') {
         const { _1: t } = c
-        if (has(line, t.dependent.resource) && t.score >= infinity && (goal.leads || t.dependent.role !== promoted)) {
+        if (has(ancestry, t.dependent.resource) &&
+          t.score >= infinity &&
+          (goal.leads || t.dependent.role !== promoted)) {
           all = concat(all, goalsOf(work.cib, t.primary.resource, t.primary.role === promoted))
           break matched
         }
@@ -416,28 +441,31 @@ export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
   return new List<Goal>(all.items.filter(g => !same(g, goal)))
 }
 
-/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:222) */
+/**
+ * The mandatory ordering constraints for which the resource's start or promotion waits.
+ * (spec/survival/lacks.mu:227)
+ */
 export function ordersBefore(work: Work_, r: number): List<Order> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '223:16').entry))
+  const ancestry = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '228:20').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
       if (c.kind === 'Ordered') {
         const { _1: o } = c
-        if (has(line, o.next)) {
+        if (has(ancestry, o.next)) {
           all = append(all, o)
           break matched
         }
       }
       if (c.kind === 'OrderedAmong') {
         const { _1: a } = c
-        if (has(line, a.order.next)) {
+        if (has(ancestry, a.order.next)) {
           all = append(all, a.order)
           break matched
         }
       }
       {
-        // it is about something else
+        // the constraint does not order this resource
         break matched
       }
     }
@@ -450,32 +478,38 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
   )
 }
 
-/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:236) */
+/**
+ * The members that precede the resource in its group, and the containers in which it runs.
+ * (spec/survival/lacks.mu:241)
+ */
 export function beneath(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '237:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '238:16')
+  const resource = itemAt(work.resources, r, '242:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '243:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '241:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '246:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
 }
 
-/** spec/survival/lacks.mu:245 */
-export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
+/**
+ * The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion.
+ * (spec/survival/lacks.mu:251)
+ */
+export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '246:15')
+      const entry = itemAt(cib.resources, e, '252:15')
       let all: List<Goal> = new List<Goal>(
-        setOf<boolean>([false, leads]).items.map(role => Goal$({ name: entry.name, leads: role })),
+        setOf<boolean>([false, promote]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
       for (const m of entry.members.items) {
-        all = concat(all, goalsOf(cib, m, leads))
+        all = concat(all, goalsOf(cib, m, promote))
       }
       return all
     },
-    '245:1',
+    '251:1',
   )
 }

@@ -13,21 +13,26 @@ import { type Copy, type Request, RequestShape, interrupted } from '../survival/
 import { type Defect, DefectShape, type Situation, SituationShape, members, onRing } from '../survival/situation.ts'
 import { type Service, type Survey, SurveyShape } from '../survival/survey.ts'
 
-/** What a cluster should keep to whatever happens: each way to break that is a violation. */
+/**
+ * The properties that a cluster should satisfy under any fault. Each kind of `Violation` is one way to break them.
+ */
 
 const file = 'spec/survival/properties.mu'
 const { itemAt, valueAt } = partialOps(file)
 
 /**
- * How a reaction ends: at rest; waiting for nodes to be fenced; or never, with what is done, and fails, again and again.
- * (spec/survival/properties.mu:13)
+ * How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
+ * it repeats the actions `again`, and meets the defects `failed` each time. (spec/survival/properties.mu:14)
  */
 export type Finish =
   | Rec & { readonly kind: 'Rests' }
   | Rec & { readonly kind: 'Waits'; readonly unanswered: SortedSet<Request> }
   | Rec & { readonly kind: 'Loops'; readonly again: List<Deed>; readonly failed: SortedSet<Defect> }
 
-/** A cluster after it has reacted, and all that it did. (spec/survival/properties.mu:16) */
+/**
+ * A cluster after it has reacted to an event, with the actions that it executed.
+ * (spec/survival/properties.mu:17)
+ */
 export type Scene = Rec & {
   readonly at: Situation
   readonly survey: Survey
@@ -35,7 +40,7 @@ export type Scene = Rec & {
   readonly done: List<Deed>
 }
 
-/** spec/survival/properties.mu:18 */
+/** spec/survival/properties.mu:19 */
 export type Violation =
   | Rec & { readonly kind: 'Stranded'; readonly lack: Lack }
   | Rec & {
@@ -123,15 +128,17 @@ const SplitBrain$ = maker<Violation>('kind', 'name')
 const Overlaps$ = maker<Violation>('kind', 'name')
 
 /**
- * Of a scene by itself. `start` is the survey before any fault, if there was one: what was missing then is not news.
- * (spec/survival/properties.mu:35)
+ * The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
+ * is not reported again. (spec/survival/properties.mu:42)
  */
-export function violationsIn(scene: Scene, start: Survey | null): List<Violation> {
-  const it = scene.finish
+export function violationsIn(result: Scene, start: Survey | null): List<Violation> {
+  const it = result.finish
   if (it.kind === 'Waits') {
     const { unanswered } = it
     return new List<Violation>(
-      unanswered.items.map(r => Unfenceable$({ kind: 'Unfenceable', host: r.host, on: r.on, silent: scene.at.silent })),
+      unanswered.items.map(
+        r => Unfenceable$({ kind: 'Unfenceable', host: r.host, on: r.on, silent: result.at.silent })
+      ),
     )
   }
   if (it.kind === 'Loops') {
@@ -139,7 +146,7 @@ export function violationsIn(scene: Scene, start: Survey | null): List<Violation
     return size(failed) !== 0
       ? new List<Violation>(
           failed.items.filter(
-            d => !scene.at.away.items.some(h => itemAt(scene.at.cib.nodes, h, '39:80').name === d.name)
+            d => !result.at.away.items.some(h => itemAt(result.at.cib.nodes, h, '46:81').name === d.name)
           ).map(d => Retried$({ kind: 'Retried', name: d.name })),
         )
       : new List<Violation>(
@@ -149,16 +156,16 @@ export function violationsIn(scene: Scene, start: Survey | null): List<Violation
         )
   }
   return concat(
-    doubled(scene.survey),
+    doubled(result.survey),
     new List<Violation>(
-      scene.survey.lacks.items.filter(
-        l => start === null ? isUnmeant(l) : isMet(start, l.goal) && isAvoidable(scene, l)
+      result.survey.lacks.items.filter(
+        l => start === null ? isUnmeant(l) : isMet(start, l.goal) && isAvoidable(result, l)
       ).map(l => Stranded$({ kind: 'Stranded', lack: l })),
     ),
   )
 }
 
-/** spec/survival/properties.mu:53 */
+/** spec/survival/properties.mu:60 */
 export function doubled(survey: Survey): List<Violation> {
   return new List<Violation>(
     pairs(survey.services).filter(([name2, s]) => !s.cloned && size(s.hosts) > 1).map(
@@ -167,65 +174,71 @@ export function doubled(survey: Survey): List<Violation> {
   )
 }
 
-/** spec/survival/properties.mu:56 */
+/** Whether the primitive runs, or is promoted, as the goal requires. (spec/survival/properties.mu:64) */
 export function isMet(survey: Survey, goal: Goal): boolean {
   return !survey.lacks.items.some(l => l.goal.name === goal.name && (goal.leads || !l.goal.leads)) &&
     size(
       goal.leads
-        ? valueAt(survey.services, goal.name, '58:29').leaders
-        : valueAt(survey.services, goal.name, '58:69').hosts,
+        ? valueAt(survey.services, goal.name, '66:29').leaders
+        : valueAt(survey.services, goal.name, '66:69').hosts,
     ) !==
       0
 }
 
-/** spec/survival/properties.mu:60 */
-export function isUnmeant(lack: Lack): boolean {
-  return !same(lack.cause, Disabled$({ kind: 'Disabled' })) || size(lack.followers) !== 0
+/**
+ * Whether an outage is unintended: the resource is not disabled, or other resources are down because of it.
+ * (spec/survival/properties.mu:69)
+ */
+export function isUnmeant(outage: Lack): boolean {
+  return !same(outage.cause, Disabled$({ kind: 'Disabled' })) || size(outage.followers) !== 0
 }
 
 /**
- * Whether a node could run it. To stop without quorum or ticket is right, and so is to leave alone what is in maintenance.
- * (spec/survival/properties.mu:63)
+ * Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
+ * alone during maintenance. (spec/survival/properties.mu:73)
  */
-export function isAvoidable(scene: Scene, lack: Lack): boolean {
-  const service = valueAt(scene.survey.services, lack.goal.name, '64:17')
-  if (service.auxiliary || !service.critical || size(scene.at.maintenance) !== 0) {
+export function isAvoidable(result: Scene, outage: Lack): boolean {
+  const service = valueAt(result.survey.services, outage.goal.name, '74:17')
+  if (service.auxiliary || !service.critical || size(result.at.maintenance) !== 0) {
     return false
   }
-  const it = lack.cause
-  if (it.kind === 'Blocked') return size(scene.at.revoked) === 0
+  const it = outage.cause
+  if (it.kind === 'Blocked') return size(result.at.revoked) === 0
   if (it.kind === 'Barred') {
-    const { bars } = it
-    return bars.items.some(b => !isDefective(scene, b)) && !bars.items.some(b2 => passes(scene, b2))
+    const { bars: obstacles } = it
+    return obstacles.items.some(b => !isDefective(result, b)) && !obstacles.items.some(b2 => passes(result, b2))
   }
   return false
 }
 
-/** The resource, or one that it has to be with, really cannot run there. (spec/survival/properties.mu:74) */
-export function isDefective(scene: Scene, bar: Bar): boolean {
-  const it = bar.obstacle
+/**
+ * Whether the resource, or one that it must be colocated with, really cannot run on the node.
+ * (spec/survival/properties.mu:84)
+ */
+export function isDefective(result: Scene, blocked: Bar): boolean {
+  const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
-    return scene.at.defects.items.some(d => d.host === bar.host && d.name === name2)
+    return result.at.defects.items.some(d => d.host === blocked.host && d.name === name2)
   }
   if (it.kind === 'Banned') return false
   if (it.kind === 'Unlisted') return false
-  return scene.at.defects.items.some(d2 => d2.host === bar.host)
+  return result.at.defects.items.some(d2 => d2.host === blocked.host)
 }
 
-/** It goes away by itself. (spec/survival/properties.mu:82) */
-export function passes(scene: Scene, bar: Bar): boolean {
-  const it = bar.obstacle
+/** Whether the obstacle disappears when the failure-timeout expires. (spec/survival/properties.mu:92) */
+export function passes(result: Scene, blocked: Bar): boolean {
+  const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
-    return valueAt(scene.survey.services, name2, '83:22').expires && !isDefective(scene, bar)
+    return valueAt(result.survey.services, name2, '93:22').expires && !isDefective(result, blocked)
   }
   return false
 }
 
 /**
- * Resources that an event did not strike, and that were interrupted all the same. Each is reported only if a small change of the
- * CIB avoids it. (spec/survival/properties.mu:91)
+ * The resources that were interrupted although the event did not affect them. The caller reports each only if a small change of the CIB
+ * avoids it. (spec/survival/properties.mu:101)
  */
 export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
   if (!same(now.finish, Rests$({ kind: 'Rests' })) ||
@@ -237,8 +250,8 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   let all: SortedSet<Violation> = emptySet<Violation>()
   for (const c of interrupted(now.done).items) {
     if (has(keysOf(was.survey.services), c.name) && has(now.survey.available, c.host)) {
-      const old = valueAt(was.survey.services, c.name, '101:17')
-      const new2 = valueAt(now.survey.services, c.name, '102:17')
+      const old = valueAt(was.survey.services, c.name, '111:17')
+      const new2 = valueAt(now.survey.services, c.name, '112:17')
       if (has(old.hosts, c.host) && !old.auxiliary && size(new2.hosts) !== 0) {
         const stays = has(new2.hosts, c.host) && has(old.leaders, c.host) === has(new2.leaders, c.host)
         if (stays &&
@@ -259,14 +272,17 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   return toList(all)
 }
 
-/** spec/survival/properties.mu:116 */
+/** spec/survival/properties.mu:126 */
 export function outages(survey: Survey): SortedSet<Goal> {
   return setOf<Goal>(
-    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '117:44').auxiliary).map(l => l.goal),
+    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '127:44').auxiliary).map(l => l.goal),
   )
 }
 
-/** spec/survival/properties.mu:119 */
+/**
+ * Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role.
+ * (spec/survival/properties.mu:130)
+ */
 export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolean): boolean {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -279,14 +295,14 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
   if (event.kind === 'Fails') {
     const { name: name2, host: h3 } = event
     return c.host !== h3 ||
-      stays && valueAt(survey.services, name2, '122:46').top !== valueAt(survey.services, c.name, '122:75').top
+      stays && valueAt(survey.services, name2, '133:46').top !== valueAt(survey.services, c.name, '133:75').top
   }
   return isRepair(event)
 }
 
 /**
- * Whether what it does then matters: the others do not kill it, or it may kill them first. `others` have not reacted yet.
- * (spec/survival/properties.mu:129)
+ * Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
+ * before they react. (spec/survival/properties.mu:141)
  */
 export function mayGoOn(fencer: Fencer, others: Situation, h: number): boolean {
   return has(onRing(others.cib), h) &&
@@ -294,45 +310,51 @@ export function mayGoOn(fencer: Fencer, others: Situation, h: number): boolean {
     (!isKilled(fencer, others, h) || size(members(others.cib)) === 1)
 }
 
-/** spec/survival/properties.mu:134 */
+/**
+ * Whether the partition `side` is allowed to fence the node, and its devices really stop it.
+ * (spec/survival/properties.mu:147)
+ */
 export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
   const options = optionsOf(side.cib)
   return options.fencing && (options.quorate || options.policy === 'Ignore') && kills(fencer, side, h)
 }
 
 /**
- * Both sides have reacted: `others` without the node `h`, and that node `alone`.
- * (spec/survival/properties.mu:140)
+ * The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
+ * (spec/survival/properties.mu:153)
  */
 export function violationsApart(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
-  const shot = isKilled(fencer, others.at, h)
-  const shoots = members(others.at.cib).items.every(n => isKilled(fencer, alone.at, n))
-  if (shot || shoots) {
-    return shot && shoots && races(fencer, others.at, alone.at)
+  const isFenced = isKilled(fencer, others.at, h)
+  const fencesOthers = members(others.at.cib).items.every(n => isKilled(fencer, alone.at, n))
+  if (isFenced || fencesOthers) {
+    return isFenced && fencesOthers && races(fencer, others.at, alone.at)
       ? List.of<Violation>(FenceRace$({ kind: 'FenceRace' }))
       : List.of<Violation>()
   }
   let all: List<Violation> = List.of<Violation>()
   for (const [name2, old] of pairs(was.survey.services)) {
-    const there = sole(valueAt(others.survey.services, name2, '148:22'))
-    const both = union(there, sole(valueAt(alone.survey.services, name2, '149:29')))
-    if (!old.auxiliary && size(both) > Math.max(size(there), size(sole(old)), 1)) {
+    const withOthers = sole(valueAt(others.survey.services, name2, '161:27'))
+    const both = union(withOthers, sole(valueAt(alone.survey.services, name2, '162:34')))
+    if (!old.auxiliary && size(both) > Math.max(size(withOthers), size(sole(old)), 1)) {
       all = append(all, SplitBrain$({ kind: 'SplitBrain', name: name2 }))
-    } else if (!old.auxiliary && has(sole(old), h) && size(without(there, sole(old))) !== 0) {
+    } else if (!old.auxiliary && has(sole(old), h) && size(without(withOthers, sole(old))) !== 0) {
       all = append(all, Overlaps$({ kind: 'Overlaps', name: name2 }))
     }
   }
   return all
 }
 
-/** Where it is in the role that not all nodes may have at once. (spec/survival/properties.mu:160) */
+/**
+ * The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started.
+ * (spec/survival/properties.mu:173)
+ */
 export function sole(service: Service): SortedSet<number> {
   return service.cloned ? service.leaders : service.hosts
 }
 
 /**
- * Some single events are two mishaps: a split in which both shots land, a failure and then a failed recovery. That these cost
- * a service is told only to whoever asks about two faults. (spec/survival/properties.mu:164)
+ * The fault budget below which a violation is not reported. Some single events amount to two faults: a split in which both nodes are
+ * fenced, and a failure followed by a failed recovery. (spec/survival/properties.mu:177)
  */
 export function leastFaults(violation: Violation, events: List<Event>): number {
   return same(violation, FenceRace$({ kind: 'FenceRace' })) ||

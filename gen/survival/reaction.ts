@@ -55,27 +55,28 @@ import {
 import { type Survey, SurveyShape, surveyOf } from '../survival/survey.ts'
 
 /**
- * One transition of a cluster: what the policy engine plans, and what comes of it. All succeeds that is not broken.
+ * One transition of a cluster: the scheduler's plan, and the result of executing it. Every action succeeds unless an injected fault
+ * affects it.
  */
 
 const file = 'spec/survival/reaction.mu'
 const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
- * Depends on the CIB alone, so it can be remembered. A cluster at rest has no steps.
- * (spec/survival/reaction.mu:16)
+ * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
+ * (spec/survival/reaction.mu:17)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:19) */
+/** A resource on a node. (spec/survival/reaction.mu:20) */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A fencing of a node; with `on`, an unfencing. (spec/survival/reaction.mu:22) */
+/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:23) */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
- * `done`: in its order. `unanswered`: what no device could do. `failed`: the defects that were met.
- * (spec/survival/reaction.mu:25)
+ * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
+ * `failed` the defects that made an operation fail. (spec/survival/reaction.mu:27)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -131,17 +132,17 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const usualWish: number = 5
 
-/** spec/survival/reaction.mu:27 */
+/** spec/survival/reaction.mu:29 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   const steps = mapValues(feasible(transition), (s, id) => withGuests(transition.work, id, s))
-  const resting = steps.values.every(s2 => !changes(s2.deed))
-  return Plan$({ steps: resting ? emptyMap<number, Step>() : steps, survey: surveyOf(transition.work, resting) })
+  const quiescent = steps.values.every(s2 => !changes(s2.deed))
+  return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(transition.work, quiescent) })
 }
 
 /**
- * In an invalid transition some steps wait for an action that is not in the graph, or for each other. They are never taken.
- * (spec/survival/reaction.mu:35)
+ * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
+ * Those are omitted. (spec/survival/reaction.mu:38)
  */
 export function feasible(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -149,7 +150,7 @@ export function feasible(transition: Transition): SortedMap<number, Step> {
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '40:3')
+    round(turn, 100000, '43:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -157,40 +158,40 @@ export function feasible(transition: Transition): SortedMap<number, Step> {
 }
 
 /**
- * The fencing of a guest is only an event of the graph, but all that ran there has ended by then.
- * (spec/survival/reaction.mu:48)
+ * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
+ * changed to record that. (spec/survival/reaction.mu:52)
  */
 export function withGuests(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '49:16')
+  const action = itemAt(work.actions, id, '53:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** spec/survival/reaction.mu:53 */
-export function changes(deed: Deed): boolean {
-  if (deed.kind === 'Passes') return false
-  if (deed.kind === 'Runs') {
-    const { job } = deed
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:58) */
+export function changes(action: Deed): boolean {
+  if (action.kind === 'Passes') return false
+  if (action.kind === 'Runs') {
+    const { job } = action
     return job.task !== 'notify'
   }
   return true
 }
 
 /**
- * A cluster that still finds something to do after so many transitions is taken never to rest. A start may be tried on each node.
- * (spec/survival/reaction.mu:60)
+ * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
+ * (spec/survival/reaction.mu:65)
  */
 export function mostRounds(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
 }
 
 /**
- * Each step after those that it waits for. A failed operation aborts the transition; a failed fencing holds up what waits for it.
- * (spec/survival/reaction.mu:63)
+ * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
+ * for it. (spec/survival/reaction.mu:69)
  */
 export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round {
-  let round2: Round = Round$({
+  let result: Round = Round$({
     at: given2,
     done: List.of<Deed>(),
     unanswered: emptySet<Request>(),
@@ -199,24 +200,24 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
   let left: SortedMap<number, Step> = plan.steps
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = readyIn(left, stuck)
-  for (let turn = 0; size(ready) !== 0 && size(round2.failed) === 0; turn++) {
-    round(turn, 100000, '68:3')
+  for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
+    round(turn, 100000, '74:3')
     for (const id of ready.items) {
-      const deed = valueAt(left, id, '70:13').deed
+      const action = valueAt(left, id, '76:13').deed
       matched: {
-        if (deed.kind === 'Fences') {
-          const { host: h, action } = deed
-          if (!confirms(fencer, round2.at, h) && (action !== 'on' || size(round2.at.silent) !== 0)) {
+        if (action.kind === 'Fences') {
+          const { host: h, action: fenceAction } = action
+          if (!confirms(fencer, result.at, h) && (fenceAction !== 'on' || size(result.at.silent) !== 0)) {
             stuck = union(stuck, setOf<number>([id]))
-            round2 = alter(round2, {
-              unanswered: union(round2.unanswered, setOf<Request>([Request$({ host: h, on: action === 'on' })])),
+            result = alter(result, {
+              unanswered: union(result.unanswered, setOf<Request>([Request$({ host: h, on: fenceAction === 'on' })])),
             })
             break matched
           }
         }
         {
-          if (changes(deed)) {
-            round2 = did(round2, deed, plan.survey)
+          if (changes(action)) {
+            result = did(result, action, plan.survey)
           }
           break matched
         }
@@ -225,281 +226,309 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
-  return round2
+  return result
 }
 
-/** spec/survival/reaction.mu:86 */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:93) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** spec/survival/reaction.mu:91 */
-export function did(given2: Round, deed: Deed, survey: Survey): Round {
-  let round2: Round = alter(given2, { done: append(given2.done, deed) })
-  const at2 = given2.at
-  if (deed.kind === 'Passes') {
+/** Executes one action, and records its result. (spec/survival/reaction.mu:99) */
+export function did(result: Round, action: Deed, survey: Survey): Round {
+  let result2: Round = result
+  result2 = alter(result2, { done: append(result2.done, action) })
+  const cluster = result2.at
+  if (action.kind === 'Passes') {
     // there is nothing to do
-  } else if (deed.kind === 'Runs') {
-    const { host: h, job } = deed
+  } else if (action.kind === 'Runs') {
+    const { host: h, job } = action
     const defect = Defect$({ name: job.name, host: h, task: taskOf(job) })
-    const known = recorded(ownAt(at2, h), alter(job, { task: defect.task }))
-    if (has(at2.defects, defect)) {
-      round2 = alter(round2, { at: broke(at2, h, known, survey) })
-      round2 = alter(round2, { failed: union(round2.failed, setOf<Defect>([defect])) })
+    const known = recorded(ownAt(cluster, h), alter(job, { task: defect.task }))
+    if (has(cluster.defects, defect)) {
+      result2 = alter(result2, { at: broke(cluster, h, known, survey) })
+      result2 = alter(result2, { failed: union(result2.failed, setOf<Defect>([defect])) })
     } else if (job.task !== 'migrate_to') {
-      round2 = alter(round2, { at: succeeded(at2, h, known, survey) })
+      result2 = alter(result2, { at: succeeded(cluster, h, known, survey) })
     }
-  } else if (deed.kind === 'Ends') {
-    const { host: h2, job: job2 } = deed
-    round2 = alter(round2, { at: knowing(at2, h2, unwatched(sorted(ownAt(at2, h2)), recorded(ownAt(at2, h2), job2))) })
-  } else if (deed.kind === 'Forgives') {
-    const { host: h3, name: name2 } = deed
-    round2 = alter(round2, { at: knowing(at2, h3, forgiven(ownAt(at2, h3), name2)) })
-  } else if (deed.kind === 'Forgets') {
-    const { host: h4, name: name3 } = deed
-    round2 = alter(round2, { at: knowing(at2, h4, forgotten(ownAt(at2, h4), name3)) })
-  } else if (deed.kind === 'Fences') {
-    const { host: h5, action } = deed
-    round2 = alter(round2, { at: action === 'on' ? admitted(at2, h5) : gone(at2, h5) })
+  } else if (action.kind === 'Ends') {
+    const { host: h2, job: job2 } = action
+    result2 = alter(result2, {
+      at: knowing(cluster, h2, unwatched(sorted(ownAt(cluster, h2)), recorded(ownAt(cluster, h2), job2))),
+    })
+  } else if (action.kind === 'Forgives') {
+    const { host: h3, name: name2 } = action
+    result2 = alter(result2, { at: knowing(cluster, h3, forgiven(ownAt(cluster, h3), name2)) })
+  } else if (action.kind === 'Forgets') {
+    const { host: h4, name: name3 } = action
+    result2 = alter(result2, { at: knowing(cluster, h4, forgotten(ownAt(cluster, h4), name3)) })
+  } else if (action.kind === 'Fences') {
+    const { host: h5, action: fenceAction } = action
+    result2 = alter(result2, { at: fenceAction === 'on' ? admitted(cluster, h5) : gone(cluster, h5) })
   } else {
-    const { host: h6 } = deed
-    round2 = alter(round2, { at: gone(at2, h6) })
+    const { host: h6 } = action
+    result2 = alter(result2, { at: gone(cluster, h6) })
   }
-  return round2
+  return result2
 }
 
-/** A live migration and a reload leave behind what a start does. (spec/survival/reaction.mu:116) */
+/**
+ * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
+ * (spec/survival/reaction.mu:123)
+ */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
 }
 
-/** What was stopped or demoted; a live migration interrupts nothing. (spec/survival/reaction.mu:119) */
+/**
+ * The instances that were stopped or demoted. A live migration does not count as an interruption.
+ * (spec/survival/reaction.mu:126)
+ */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
-  let ceased: SortedSet<Copy> = emptySet<Copy>()
+  let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
   let migrated: SortedSet<Copy> = emptySet<Copy>()
-  for (const deed of done2.items) {
+  for (const action of done2.items) {
     matched: {
-      if (deed.kind === 'Runs') {
-        const { host: h, job } = deed
+      if (action.kind === 'Runs') {
+        const { host: h, job } = action
         if (job.task === 'stop' || job.task === 'demote') {
-          ceased = union(ceased, setOf<Copy>([Copy$({ name: job.name, host: h })]))
+          stoppedOrDemoted = union(stoppedOrDemoted, setOf<Copy>([Copy$({ name: job.name, host: h })]))
           break matched
         }
       }
-      if (deed.kind === 'Runs') {
-        const { host: h2, job: job2 } = deed
+      if (action.kind === 'Runs') {
+        const { host: h2, job: job2 } = action
         if (job2.task === 'migrate_to') {
           migrated = union(migrated, setOf<Copy>([Copy$({ name: job2.name, host: h2 })]))
           break matched
         }
       }
       {
-        // nobody notices
+        // the action interrupts no resource
         break matched
       }
     }
   }
-  return without(ceased, migrated)
+  return without(stoppedOrDemoted, migrated)
 }
 
-/** spec/survival/reaction.mu:135 */
-export function ownAt(at2: Situation, h: number): Own {
-  return ownOf(itemAt(at2.cib.nodes, h, '135:46'))
-}
-
-/** spec/survival/reaction.mu:137 */
-export function knowing(at2: Situation, h: number, own: Own): Situation {
-  let at3: Situation = at2
-  const node = itemAt(at3.cib.nodes, h, '138:14')
-  at3 = alter(at3, {
-    cib: alter(at3.cib, {
-      nodes: replaceAt(
-        at3.cib.nodes,
-        h,
-        kindOf(node) === 'cluster' || isSatellite(node) ? updated(node, own) : present(node, own),
-        '139:3',
-      ),
-    }),
-  })
-  return at3
+/** spec/survival/reaction.mu:142 */
+export function ownAt(cluster: Situation, h: number): Own {
+  return ownOf(itemAt(cluster.cib.nodes, h, '142:51'))
 }
 
 /**
- * Older clusters recorded the instances of a clone under numbers, though all are alike.
- * (spec/survival/reaction.mu:143)
+ * Replaces a node's operation history. A remote or guest node is also marked as online.
+ * (spec/survival/reaction.mu:145)
  */
-export function recorded(own: Own, job: Job): Job {
+export function knowing(cluster: Situation, h: number, history: Own): Situation {
+  let cluster2: Situation = cluster
+  const node = itemAt(cluster2.cib.nodes, h, '146:14')
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, {
+      nodes: replaceAt(
+        cluster2.cib.nodes,
+        h,
+        kindOf(node) === 'cluster' || isSatellite(node) ? updated(node, history) : present(node, history),
+        '147:3',
+      ),
+    }),
+  })
+  return cluster2
+}
+
+/**
+ * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
+ * anonymous clones too. (spec/survival/reaction.mu:152)
+ */
+export function recorded(history: Own, job: Job): Job {
   if (job.number !== null) {
     return job
   }
-  const mine = new List<History>(own.histories.items.filter(h => h.name === job.name))
+  const mine = new List<History>(history.histories.items.filter(h => h.name === job.name))
   const h2 = first(concat(new List<History>(mine.items.filter(h3 => runs(h3.outcomes))), mine))
   if (h2 !== null) return alter(job, { number: h2.number })
   return job
 }
 
 /**
- * A reboot mends what was broken on a node. Only ring nodes and satellites wait for somebody to bring them back.
- * (spec/survival/reaction.mu:153)
+ * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
+ * (spec/survival/reaction.mu:162)
  */
-export function gone(given2: Situation, h: number): Situation {
-  let at2: Situation = alter(given2, { defects: only(given2.defects, d => d.host !== h) })
-  const node = alter(flagged(down(itemAt(at2.cib.nodes, h, '155:27')), '#node-unfenced', false), {
+export function gone(cluster: Situation, h: number): Situation {
+  let cluster2: Situation = cluster
+  cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
+  const node = alter(flagged(down(itemAt(cluster2.cib.nodes, h, '164:27')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, node, '157:5') }) })
-    return recounted(alter(at2, { away: union(at2.away, setOf<number>([h])) }))
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '166:5') }) })
+    cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
+    cluster2 = recounted(cluster2)
+  } else {
+    cluster2 = alter(cluster2, {
+      cib: alter(cluster2.cib, {
+        nodes: replaceAt(cluster2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '170:5'),
+      }),
+    })
   }
-  at2 = alter(at2, {
-    cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '160:3'),
-    }),
-  })
-  return at2
+  return cluster2
 }
 
-/** spec/survival/reaction.mu:164 */
-export function admitted(at2: Situation, h: number): Situation {
-  let at3: Situation = at2
-  at3 = alter(at3, {
-    cib: alter(at3.cib, {
+/** spec/survival/reaction.mu:174 */
+export function admitted(cluster: Situation, h: number): Situation {
+  let cluster2: Situation = cluster
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, {
       nodes: replaceAt(
-        at3.cib.nodes,
+        cluster2.cib.nodes,
         h,
-        flagged(flagged(itemAt(at3.cib.nodes, h, '165:38'), '#node-unfenced', true), '#device-changed', false),
-        '165:3',
+        flagged(flagged(itemAt(cluster2.cib.nodes, h, '175:43'), '#node-unfenced', true), '#device-changed', false),
+        '175:3',
       ),
     }),
   })
-  return at3
+  return cluster2
 }
 
-/** spec/survival/reaction.mu:168 */
+/**
+ * Records a successful operation, with its effects on remote nodes and promotion scores.
+ * (spec/survival/reaction.mu:179)
+ */
 export function succeeded(given2: Situation, h: number, job: Job, survey: Survey): Situation {
-  const own = ownAt(given2, h)
+  const history = ownAt(given2, h)
   const found = isProbe(job) &&
-    own.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
+    history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
   const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
-  const at2 = knowing(given2, h, ended(sorted(own), job, ending, true))
+  const cluster = knowing(given2, h, ended(sorted(history), job, ending, true))
   if (job.task === 'stop') {
-    return withdrawn(at2, h, job)
+    return withdrawn(cluster, h, job)
   }
   if (job.task !== 'start') {
-    return at2
+    return cluster
   }
   if (job.type === 'remote') {
-    return connected(at2, job.name)
+    return connected(cluster, job.name)
   }
   const s = get(survey.services, job.name)
   if (s !== null) {
     if (s.promotable) {
-      return wishing(at2, h, job)
+      return wishing(cluster, h, job)
     }
   }
   {
-    return at2
+    return cluster
   }
 }
 
-/** spec/survival/reaction.mu:184 */
-export function connected(at2: Situation, name2: string): Situation {
-  let at3: Situation = at2
-  for (const h of indices(at3.cib.nodes).items) {
-    const node = itemAt(at3.cib.nodes, h, '186:16')
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:196) */
+export function connected(cluster: Situation, name2: string): Situation {
+  let cluster2: Situation = cluster
+  for (const h of indices(cluster2.cib.nodes).items) {
+    const node = itemAt(cluster2.cib.nodes, h, '198:16')
     if (node.name === name2) {
-      at3 = alter(at3, {
-        cib: alter(at3.cib, {
-          nodes: replaceAt(at3.cib.nodes, h, flagged(present(node, ownOf(node)), '#fenced', false), '188:7'),
+      cluster2 = alter(cluster2, {
+        cib: alter(cluster2.cib, {
+          nodes: replaceAt(cluster2.cib.nodes, h, flagged(present(node, ownOf(node)), '#fenced', false), '200:7'),
         }),
       })
     }
   }
-  return at3
+  return cluster2
 }
 
-/** An instance that stops no longer asks to be promoted. A refusal stays. (spec/survival/reaction.mu:194) */
-export function withdrawn(at2: Situation, h: number, job: Job): Situation {
-  let at3: Situation = at2
-  at3 = alter(at3, {
-    cib: alter(at3.cib, {
+/**
+ * Removes the promotion score of an instance that stops. A negative score remains.
+ * (spec/survival/reaction.mu:206)
+ */
+export function withdrawn(cluster: Situation, h: number, job: Job): Situation {
+  let cluster2: Situation = cluster
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, {
       nodes: replaceAt(
-        at3.cib.nodes,
+        cluster2.cib.nodes,
         h,
-        alter(itemAt(at3.cib.nodes, h, '195:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '207:3'), {
           promotions: new List<Promotion>(
-            itemAt(at3.cib.nodes, h, '197:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '209:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '195:3',
+        '207:3',
       ),
     }),
   })
-  return at3
+  return cluster2
 }
 
 /**
- * An instance that starts asks to be promoted, but no more than any other does. In a container it may do so in its host's name.
- * (spec/survival/reaction.mu:205)
+ * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
+ * in a container may set the score on the container's host, so it is set on all nodes.
+ * (spec/survival/reaction.mu:218)
  */
-export function wishing(at2: Situation, h: number, job: Job): Situation {
-  let at3: Situation = at2
+export function wishing(cluster: Situation, h: number, job: Job): Situation {
+  let cluster2: Situation = cluster
   let score: number = usualWish
-  for (const node of at3.cib.nodes.items) {
+  for (const node of cluster2.cib.nodes.items) {
     score = min(
       concat(
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '208:14',
+      '221:14',
     )
   }
-  for (const n of (kindOf(itemAt(at3.cib.nodes, h, '210:22')) === 'container'
-    ? indices(at3.cib.nodes)
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '223:22')) === 'container'
+    ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(at3.cib.nodes, n, '211:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '224:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
-      at3 = alter(at3, {
-        cib: alter(at3.cib, {
+      cluster2 = alter(cluster2, {
+        cib: alter(cluster2.cib, {
           nodes: replaceAt(
-            at3.cib.nodes,
+            cluster2.cib.nodes,
             n,
-            alter(itemAt(at3.cib.nodes, n, '212:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '225:7'), {
               promotions: append(
-                itemAt(at3.cib.nodes, n, '213:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '226:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '212:7',
+            '225:7',
           ),
         }),
       })
     }
   }
-  return at3
+  return cluster2
 }
 
 /**
- * A start that is not fatal is tried again until the threshold is reached: these attempts are taken at once. Without a
- * threshold they are not counted, so that the situation repeats. (spec/survival/reaction.mu:222)
+ * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
+ * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
+ * (spec/survival/reaction.mu:235)
  */
-export function broke(at2: Situation, h: number, job: Job, survey: Survey): Situation {
-  const fatal = job.task === 'stop' || truth(merged(at2.cib.settings, nobody), 'start-failure-is-fatal', true)
-  const own = ended(sorted(ownAt(at2, h)), job, Ending$({ status: 0, code: 1, at: at2.cib.now, reason: '' }), fatal)
+export function broke(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
+  const fatal = job.task === 'stop' || truth(merged(cluster.cib.settings, nobody), 'start-failure-is-fatal', true)
+  const history = ended(
+    sorted(ownAt(cluster, h)),
+    job,
+    Ending$({ status: 0, code: 1, at: cluster.cib.now, reason: '' }),
+    fatal,
+  )
   return knowing(
-    at2,
+    cluster,
     h,
-    fatal ? own : withCount(own, job.name, Math.max(1, valueAt(survey.services, job.name, '225:80').threshold)),
+    fatal ? history : withCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '238:93').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:228 */
-export function withCount(own: Own, name2: string, count: number): Own {
-  return alter(own, {
-    failures: new List<Failures>(own.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
+/** spec/survival/reaction.mu:241 */
+export function withCount(history: Own, name2: string, count: number): Own {
+  return alter(history, {
+    failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
   })
 }

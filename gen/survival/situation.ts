@@ -8,15 +8,20 @@ import { type Cib, CibShape, type NodeEntry } from '../policy/cib.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { type Block, type Value, merged, nobody, word } from '../policy/values.ts'
 
-/** A cluster as `muster check CIB.xml` explores it: its CIB, and what is broken without the CIB knowing. */
+/**
+ * The state of a cluster that `muster check CIB.xml` explores: its CIB, and the faults that the CIB does not record.
+ */
 
 const file = 'spec/survival/situation.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** An operation of a resource that fails on a node each time that it is tried. (spec/survival/situation.mu:8) */
+/** An operation of a resource that fails on a node every time. (spec/survival/situation.mu:8) */
 export type Defect = Rec & { readonly name: string; readonly host: number; readonly task: string }
 
-/** spec/survival/situation.mu:10 */
+/**
+ * One state of the search. Here and in the other files, a node (`host`, `h`) is an index into the CIB's list of nodes.
+ * (spec/survival/situation.mu:11)
+ */
 export type Situation = Rec & {
   readonly cib: Cib
   readonly defects: SortedSet<Defect>
@@ -58,9 +63,10 @@ export const SituationShape: RecordShape = {
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 const Situation$ = maker<Situation>('cib', 'defects', 'silent', 'away', 'standby', 'maintenance', 'revoked', 'outvoted')
 
+/** The attribute value "1", which also counts as true. */
 export const yes: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/survival/situation.mu:24 */
+/** spec/survival/situation.mu:25 */
 export function situationOf(cib: Cib): Situation {
   return Situation$({
     cib,
@@ -74,22 +80,25 @@ export function situationOf(cib: Cib): Situation {
   })
 }
 
-/** spec/survival/situation.mu:27 */
+/**
+ * The node's `#kind` attribute: "cluster", "remote" or "container". A satellite counts as "remote".
+ * (spec/survival/situation.mu:29)
+ */
 export function kindOf(node: NodeEntry): string {
   return isSatellite(node) ? 'remote' : word(merged(take(node.permanent, 1), nobody), '#kind', 'cluster')
 }
 
-/** Nodes on the ring; others are there when their connection is. (spec/survival/situation.mu:31) */
+/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:33) */
 export function onRing(cib: Cib): SortedSet<number> {
-  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '31:78')) === 'cluster'))
+  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '33:78')) === 'cluster'))
 }
 
-/** spec/survival/situation.mu:33 */
+/** The corosync nodes that are online. (spec/survival/situation.mu:36) */
 export function members(cib: Cib): SortedSet<number> {
-  return only(onRing(cib), h => isUp(itemAt(cib.nodes, h, '33:70')))
+  return only(onRing(cib), h => isUp(itemAt(cib.nodes, h, '36:70')))
 }
 
-/** spec/survival/situation.mu:35 */
+/** spec/survival/situation.mu:38 */
 export function isUp(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.member > 0
@@ -97,73 +106,75 @@ export function isUp(node: NodeEntry): boolean {
 }
 
 /**
- * Quorum and coordinator after the membership has changed. Of two nodes each is quorate, as with corosync's `two_node`.
- * (spec/survival/situation.mu:41)
+ * Recomputes quorum and the DC after a membership change. In a cluster of two, each node is quorate alone, as with corosync's
+ * `two_node`. (spec/survival/situation.mu:45)
  */
-export function recounted(at2: Situation): Situation {
-  let at3: Situation = at2
-  const up = members(at3.cib)
-  const all = size(onRing(at3.cib))
-  at3 = alter(at3, { cib: alter(at3.cib, { quorate: !at3.outvoted && (all === 2 || 2 * size(up) > all) }) })
-  if (!has(up, at3.cib.coordinator ?? -1)) {
-    at3 = alter(at3, { cib: alter(at3.cib, { coordinator: first(up) }) })
-    for (const h of onRing(at3.cib).items) {
-      at3 = alter(at3, {
-        cib: alter(at3.cib, {
+export function recounted(cluster: Situation): Situation {
+  let cluster2: Situation = cluster
+  const up = members(cluster2.cib)
+  const all = size(onRing(cluster2.cib))
+  cluster2 = alter(cluster2, {
+    cib: alter(cluster2.cib, { quorate: !cluster2.outvoted && (all === 2 || 2 * size(up) > all) }),
+  })
+  if (!has(up, cluster2.cib.coordinator ?? -1)) {
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { coordinator: first(up) }) })
+    for (const h of onRing(cluster2.cib).items) {
+      cluster2 = alter(cluster2, {
+        cib: alter(cluster2.cib, {
           nodes: replaceAt(
-            at3.cib.nodes,
+            cluster2.cib.nodes,
             h,
-            alter(itemAt(at3.cib.nodes, h, '48:7'), {
+            alter(itemAt(cluster2.cib.nodes, h, '52:7'), {
               permanent: replaceAt(
-                itemAt(at3.cib.nodes, h, '48:7').permanent,
+                itemAt(cluster2.cib.nodes, h, '52:7').permanent,
                 0,
-                alter(itemAt(itemAt(at3.cib.nodes, h, '48:7').permanent, 0, '48:7'), {
+                alter(itemAt(itemAt(cluster2.cib.nodes, h, '52:7').permanent, 0, '52:7'), {
                   values: put(
-                    itemAt(itemAt(at3.cib.nodes, h, '48:7').permanent, 0, '48:7').values,
+                    itemAt(itemAt(cluster2.cib.nodes, h, '52:7').permanent, 0, '52:7').values,
                     '#is_dc',
                     said(h === first(up)),
                   ),
                 }),
-                '48:7',
+                '52:7',
               ),
             }),
-            '48:7',
+            '52:7',
           ),
         }),
       })
     }
   }
-  return at3
+  return cluster2
 }
 
-/** spec/survival/situation.mu:53 */
+/** spec/survival/situation.mu:57 */
 export function said(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** spec/survival/situation.mu:72 */
+/** spec/survival/situation.mu:77 */
 export function lacking(blocks: List<Block>, names: SortedSet<string>): List<Block> {
   return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
- * Sets or deletes an attribute that outlasts a reboot. The first block has the built-in attributes, and always counts.
- * (spec/survival/situation.mu:75)
+ * Sets or deletes a permanent node attribute. It is set in the first block, which has the built-in attributes and always applies.
+ * (spec/survival/situation.mu:80)
  */
-export function flagged(given2: NodeEntry, name2: string, raised: boolean): NodeEntry {
+export function flagged(given2: NodeEntry, name2: string, isSet: boolean): NodeEntry {
   let node: NodeEntry = alter(given2, {
     permanent: lacking(given2.permanent, setOf<string>([name2])),
     transient: lacking(given2.transient, setOf<string>([name2])),
   })
-  if (raised) {
+  if (isSet) {
     node = alter(node, {
       permanent: replaceAt(
         node.permanent,
         0,
-        alter(itemAt(node.permanent, 0, '77:15'), {
-          values: put(itemAt(node.permanent, 0, '77:15').values, name2, yes),
+        alter(itemAt(node.permanent, 0, '82:14'), {
+          values: put(itemAt(node.permanent, 0, '82:14').values, name2, yes),
         }),
-        '77:15',
+        '82:14',
       ),
     })
   }

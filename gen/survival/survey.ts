@@ -24,7 +24,9 @@ import { unarmed } from '../policy/unpack/options.ts'
 import { word } from '../policy/values.ts'
 import { type Goal, type Lack, LackShape, lacksOf } from '../survival/lacks.ts'
 
-/** What the search keeps of a run of the policy engine: where everything is, and what is missing. */
+/**
+ * The summary of a scheduler run that the search stores: where each resource is active, and which resources are not running.
+ */
 
 const file = 'spec/survival/survey.mu'
 const { itemAt } = partialOps(file)
@@ -45,7 +47,10 @@ export type Service = Rec & {
   readonly leaders: SortedSet<number>
 }
 
-/** `lacks` is known only of a cluster at rest that can start anything at all. (spec/survival/survey.mu:32) */
+/**
+ * The primitives by name, and the nodes that can run resources. `outages` is computed only if the cluster is quiescent (the scheduler
+ * plans no change) and is able to start resources at all. (spec/survival/survey.mu:33)
+ */
 export type Survey = Rec & {
   readonly services: SortedMap<string, Service>
   readonly available: SortedSet<number>
@@ -100,31 +105,31 @@ const Service$ = maker<Service>(
 )
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** spec/survival/survey.mu:34 */
-export function surveyOf(work: Work_, resting: boolean): Survey {
+/** spec/survival/survey.mu:35 */
+export function surveyOf(work: Work_, quiescent: boolean): Survey {
   const services = servicesOf(work)
   return Survey$({
     services,
     available: setOf<number>(
       indices(work.hosts).items.filter(
-        h => available(itemAt(work.hosts, h, '38:65')) && !itemAt(work.hosts, h, '38:88').closed
+        h => available(itemAt(work.hosts, h, '39:65')) && !itemAt(work.hosts, h, '39:88').closed
       ),
     ),
-    lacks: resting && !unarmed(work.options) && size(work.hosts) !== 0
+    lacks: quiescent && !unarmed(work.options) && size(work.hosts) !== 0
       ? lacksOf(work, missing(work, services))
       : List.of<Lack>(),
   })
 }
 
-/** spec/survival/survey.mu:44 */
+/** spec/survival/survey.mu:45 */
 export function servicesOf(work: Work_): SortedMap<string, Service> {
   let all: SortedMap<string, Service> = emptyMap<string, Service>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '47:20')
+    const resource = itemAt(work.resources, r, '48:20')
     if (resource.sort === 'Primitive' && !resource.removed) {
       const known = get(all, resource.name) ?? serviceOf(work, r)
       const hosts = without(
-        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '50:54').online)),
+        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '51:54').online)),
         passing(resource),
       )
       const key = resource.name
@@ -141,21 +146,24 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
   return all
 }
 
-/** During a live migration a resource is recorded on both nodes, and runs on one. (spec/survival/survey.mu:61) */
+/**
+ * The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
+ * (spec/survival/survey.mu:62)
+ */
 export function passing(resource: Resource): SortedSet<number> {
   const m = resource.migration
   if (m !== null) return setOf<number>([m.target])
   return toSet(resource.dangling)
 }
 
-/** spec/survival/survey.mu:66 */
+/** spec/survival/survey.mu:67 */
 export function serviceOf(work: Work_, r: number): Service {
-  const resource = itemAt(work.resources, r, '67:18')
-  const top = itemAt(work.resources, topOf(work, r), '68:13')
+  const resource = itemAt(work.resources, r, '68:18')
+  const top = itemAt(work.resources, topOf(work, r), '69:13')
   const threshold: number = resource.threshold < infinity ? resource.threshold : 0
   return Service$({
     instance: r,
-    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '72:10').name,
+    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '73:10').name,
     cloned: top.sort === 'Clone',
     promotable: top.promotable,
     auxiliary: resource.device || resource.connects !== null,
@@ -170,7 +178,7 @@ export function serviceOf(work: Work_, r: number): Service {
   })
 }
 
-/** spec/survival/survey.mu:87 */
+/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:89) */
 export function missing(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
@@ -186,29 +194,32 @@ export function missing(work: Work_, services: SortedMap<string, Service>): Sort
   )
 }
 
-/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:100) */
+/**
+ * Whether the resource has failed and is blocked, so that the cluster may not recover it.
+ * (spec/survival/survey.mu:102)
+ */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '101:18')
+  const resource = itemAt(work.resources, service.instance, '103:18')
   return resource.blocked &&
     !service.cloned &&
     service.hosts.items.some(
-      h => itemAt(work.cib.nodes, h, '105:50').failures.items.some(f => f.name === resource.name)
+      h => itemAt(work.cib.nodes, h, '107:50').failures.items.some(f => f.name === resource.name)
     )
 }
 
 /**
- * A bundle does with any one replica; its first container stands for all of them.
- * (spec/survival/survey.mu:109)
+ * Whether this part of a bundle may be inactive without counting as an outage. One running replica is enough for a bundle. If none runs,
+ * its first container represents all of them. (spec/survival/survey.mu:112)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '110:33').bundle ?? service.instance,
-    '110:18',
+    itemAt(work.resources, service.instance, '113:33').bundle ?? service.instance,
+    '113:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '112:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '113:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '115:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '116:61').container !== service.instance
 }

@@ -4,14 +4,17 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker } from '../../src/core/value.ts'
 
 /**
- * Ownership of a ticket is apart from its value to a site. The value is a bid: the highest wins an election, then the site with more
+ * A bid is the value of a ticket to a site, and is independent of ownership. The highest bid wins an election, then the site with more
  * nodes, then the one that comes first in booth.conf. A site that bids 0 does not get the ticket, and releases one that it owns.
  */
 
 /** `failback`: the site takes the ticket from an owner with a lower bid. (spec/ticket/bids.mu:5) */
 export type Bid = Rec & { readonly value: number; readonly failback: boolean }
 
-/** What a site tells the others. Its value is 0 while it could not take the ticket. (spec/ticket/bids.mu:7) */
+/**
+ * The bid that a site sends to the other members. Its value is 0 while the site could not take the ticket.
+ * (spec/ticket/bids.mu:7)
+ */
 export type Offer = Rec & { readonly value: number; readonly failback: boolean; readonly nodes: number }
 
 export const BidShape: RecordShape = {
@@ -35,7 +38,7 @@ export const OfferShape: RecordShape = {
 const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 
 /**
- * A site without a bid comes behind all that have one. `precedes`: the first site wins a tie.
+ * Whether offer `one` beats `other`. A site without a bid ranks below all positive bids. `precedes`: the first site wins a tie.
  * (spec/ticket/bids.mu:10)
  */
 export function outbids(one: Offer | null, other: Offer | null, precedes: boolean): boolean {
@@ -46,13 +49,16 @@ export function outbids(one: Offer | null, other: Offer | null, precedes: boolea
     a.value > 0 && a.value === b.value && (a.nodes > b.nodes || a.nodes === b.nodes && precedes)
 }
 
-/** Only by value: a node that comes or goes moves no service. (spec/ticket/bids.mu:19) */
+/**
+ * Whether the offer asks for a fail-back from an owner that bids `value`. Node counts are ignored, so that a node that joins or leaves
+ * moves no service. (spec/ticket/bids.mu:20)
+ */
 export function reclaims(offer: Offer | null, value: number): boolean {
   if (offer !== null) return offer.failback && offer.value > value
   return false
 }
 
-/** spec/ticket/bids.mu:24 */
+/** spec/ticket/bids.mu:25 */
 export function wouldTake(offer: Offer | null): boolean {
   if (offer !== null) return offer.value > 0
   return true

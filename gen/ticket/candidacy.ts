@@ -32,14 +32,20 @@ import {
 } from '../ticket/ticket.ts'
 
 /**
- * Whether a site may own a ticket, and what it bids: by its operator's bid, its attributes, its `before-acquire-handler`, and the
- * state of its cluster. It tells `Ticket` or `ManualTicket`, which run the protocol.
+ * Decides whether a site may own a ticket, and computes its offer. The inputs are the operator's bid, the site's attributes, its
+ * `before-acquire-handler` and the state of its cluster. The machine sends no messages.
+ *
+ * In a normal run, `Ticket` or `ManualTicket` emits `CheckEligibility` before an election or a grant. This machine surveys the cluster
+ * and runs the handler if necessary, and answers with `EligibilityChecked`. It reports changes of the offer with `CandidacyChanged`.
+ *
+ * Invariants: at most one partition of a site acts for it (`onePrincipal`, in `SiteSplits`), and a site that bids 0 is never granted
+ * the ticket (`neverToBidZero`, in `RegistryWithdrawsEarly`).
  */
 
 const file = 'spec/ticket/candidacy.mu'
 const { int, min, mod, unmatched } = partialOps(file)
 
-/** An `attr-prereq`. It applies to grants by an operator, or else to elections. (spec/ticket/candidacy.mu:8) */
+/** An `attr-prereq`. It applies to grants by an operator, or else to elections. (spec/ticket/candidacy.mu:14) */
 export type Prerequisite = Rec & {
   readonly byOperator: boolean
   readonly name: string
@@ -50,7 +56,7 @@ export type Prerequisite = Rec & {
 /**
  * The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
  * `needsQuorum`: `no-quorum-policy` is not `ignore`. `maintenance`: `maintenance-mode`.
- * (spec/ticket/candidacy.mu:11)
+ * (spec/ticket/candidacy.mu:17)
  */
 export type Partition = Rec & {
   readonly members: SortedSet<NodeId>
@@ -61,26 +67,29 @@ export type Partition = Rec & {
   readonly maintenance: boolean
 }
 
-/** spec/ticket/candidacy.mu:20 */
+/** spec/ticket/candidacy.mu:26 */
 export type SetBid = Rec & { readonly kind: 'SetBid'; readonly bid: Bid | null }
 
-/** spec/ticket/candidacy.mu:21 */
+/** spec/ticket/candidacy.mu:27 */
 export type SetAttribute = Rec & { readonly kind: 'SetAttribute'; readonly name: string; readonly value: string | null }
 
-/** To a floating member, at its start: what its predecessor left in the cluster. (spec/ticket/candidacy.mu:23) */
+/**
+ * Sent to a floating member at its start: the bid and the attributes that its predecessor left in the cluster.
+ * (spec/ticket/candidacy.mu:29)
+ */
 export type Restore = Rec & {
   readonly kind: 'Restore'
   readonly bid: Bid | null
   readonly attributes: SortedMap<string, string>
 }
 
-/** To the host, before an election: ask the cluster now. (spec/ticket/candidacy.mu:25) */
+/** To the host, before an election: ask the cluster now. (spec/ticket/candidacy.mu:31) */
 export type SurveyCluster = Rec & { readonly kind: 'SurveyCluster' }
 
 /**
  * The answer. It also comes regularly while the site bids, its member floats or its cluster is `unavailable`. `None` if the node
  * does not answer.
- * `leftActive`: it has shut down, and left resources of the ticket active. (spec/ticket/candidacy.mu:29)
+ * `leftActive`: it has shut down, and left resources of the ticket active. (spec/ticket/candidacy.mu:35)
  */
 export type PartitionIs = Rec & {
   readonly kind: 'PartitionIs'
@@ -88,13 +97,13 @@ export type PartitionIs = Rec & {
   readonly leftActive: boolean
 }
 
-/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:31) */
+/** `run` distinguishes the result from that of an earlier run. (spec/ticket/candidacy.mu:37) */
 export type RunHandler = Rec & { readonly kind: 'RunHandler'; readonly run: number }
 
-/** spec/ticket/candidacy.mu:32 */
+/** spec/ticket/candidacy.mu:38 */
 export type KillHandler = Rec & { readonly kind: 'KillHandler' }
 
-/** spec/ticket/candidacy.mu:33 */
+/** spec/ticket/candidacy.mu:39 */
 export type HandlerEnded = Rec & { readonly kind: 'HandlerEnded'; readonly run: number; readonly passed: boolean }
 
 export const PrerequisiteShape: RecordShape = {
@@ -197,20 +206,20 @@ const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 /**
  * Whether this partition may act for its site. With fencing the cluster starts its member once only. Without, it takes more than half
  * of the nodes, or half with the lowest id: no two partitions have that, whatever their quorum options.
- * (spec/ticket/candidacy.mu:37)
+ * (spec/ticket/candidacy.mu:43)
  */
 export function isPrincipal(p: Partition): boolean {
   const share = 2 * size(intersect(p.members, p.configured)) - size(p.configured)
   return p.fencing ||
-    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '39:94')))
+    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '45:94')))
 }
 
-/** spec/ticket/candidacy.mu:42 */
+/** spec/ticket/candidacy.mu:48 */
 export function canRun(p: Partition): boolean {
   return p.quorate || !p.needsQuorum
 }
 
-/** A missing attribute equals no value. (spec/ticket/candidacy.mu:45) */
+/** A missing attribute equals no value. (spec/ticket/candidacy.mu:51) */
 export function unmet(
   prerequisites: List<Prerequisite>,
   attributes: SortedMap<string, string>,
@@ -228,7 +237,9 @@ export function unmet(
 export interface CandidacyConfig {
   readonly prerequisites: List<Prerequisite>
   readonly handler: boolean
-  /** The longest that the handler may run, and how often a site that bids runs it without owning the ticket. */
+  /**
+   * The timeout of the handler, and the interval at which a bidding site runs it while it does not own the ticket.
+   */
   readonly renewalFreq: number
   /** Elections within this time share a run of the handler. */
   readonly fresh: number
@@ -238,7 +249,7 @@ export interface CandidacyConfig {
   readonly floating: boolean
   /** For models: the bid at the first start. */
   readonly initial: Bid | null
-  /** For models: after so many runs their numbers come again. */
+  /** For models: run numbers wrap around at this value. */
   readonly runs: number
 }
 
@@ -246,7 +257,9 @@ export interface CandidacyState {
   readonly bid: Bid | null
   readonly attributes: SortedMap<string, string>
   readonly partition: Partition | null
-  /** With fencing, as last reported: then a node that does not answer leaves no doubt who acts for the site. */
+  /**
+   * Whether this member acts for its site. If the last survey reported `fencing`, it does so even while its node does not answer.
+   */
   readonly principal: boolean
   readonly fencing: boolean
   /**
@@ -259,9 +272,9 @@ export interface CandidacyState {
   readonly run: number
   /** The last survey found no cluster that could run resources. */
   readonly unavailable: boolean
-  /** `Consult` waits for a survey. */
+  /** `CheckEligibility` waits for a survey. */
   readonly surveying: boolean
-  /** `Consult` waits for the handler. */
+  /** `CheckEligibility` waits for the handler. */
   readonly waiting: boolean
   readonly armed: SortedSet<Named>
 }
@@ -332,14 +345,14 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:143 */
+/** spec/ticket/candidacy.mu:149 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
-  if (!x.asked(16, !config.floating)) return x.refuse(16) // what it has stored may be outdated
+  if (!x.asked(16, !config.floating)) return x.refuse(16) // the stored state of a floating member may be outdated
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:147 */
+/** spec/ticket/candidacy.mu:153 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
   state.bid = x.wrote(17, stored)
@@ -347,14 +360,14 @@ function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore):
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:152 */
+/** spec/ticket/candidacy.mu:158 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
   state.bid = x.wrote(19, next)
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:156 */
+/** spec/ticket/candidacy.mu:162 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
@@ -366,7 +379,7 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:168 */
+/** spec/ticket/candidacy.mu:174 */
 function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: PartitionIs): void {
   const { state } = x
   if (x.asked(21, leftActive)) {
@@ -382,7 +395,7 @@ function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: Partiti
   consult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:179 */
+/** spec/ticket/candidacy.mu:185 */
 function onReport(x: CandidacyWork): void {
   const { state } = x
   observe(x, null, state.unavailable)
@@ -390,7 +403,7 @@ function onReport(x: CandidacyWork): void {
 
 /**
  * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
- * (spec/ticket/candidacy.mu:200)
+ * (spec/ticket/candidacy.mu:206)
  */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
@@ -406,21 +419,21 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
 }
 
 /**
- * The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:219)
+ * The renewal does not wait for the handler. An owner whose handler fails or hangs releases the ticket cleanly.
+ * (spec/ticket/candidacy.mu:225)
  */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:221) */
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:227) */
 function onProbe(x: CandidacyWork): void {
   if (x.asked(27, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:231 */
+/** spec/ticket/candidacy.mu:237 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
   if (!x.asked(28, which === state.run && has(state.armed, deadline))) return x.refuse(28) // it was killed
@@ -428,18 +441,18 @@ function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEn
   conclude(x, now)
 }
 
-/** spec/ticket/candidacy.mu:236 */
+/** spec/ticket/candidacy.mu:242 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   conclude(x, false)
 }
 
-/** spec/ticket/candidacy.mu:248 */
+/** spec/ticket/candidacy.mu:254 */
 function onRecent(x: CandidacyWork): void {
-  x.ignore('it only measures the time')
+  x.ignore('the timer only measures time')
 }
 
-/** spec/ticket/candidacy.mu:131 */
+/** spec/ticket/candidacy.mu:137 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -454,7 +467,7 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:163 */
+/** spec/ticket/candidacy.mu:169 */
 function changed(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -462,7 +475,7 @@ function changed(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:180 */
+/** spec/ticket/candidacy.mu:186 */
 function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
@@ -481,7 +494,7 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:204 */
+/** spec/ticket/candidacy.mu:210 */
 function consult(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
@@ -494,7 +507,7 @@ function consult(x: CandidacyWork, byOperator: boolean): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:214 */
+/** spec/ticket/candidacy.mu:220 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
@@ -504,16 +517,17 @@ function answer(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:225 */
+/** spec/ticket/candidacy.mu:231 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
-  if (!x.asked(11, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
-  state.run = x.wrote(12, mod(int(state.run + 1, '227:13'), config.runs, '227:12'))
+  // there is no handler, or it is already running
+  if (!x.asked(11, config.handler && !has(state.armed, deadline))) return
+  state.run = x.wrote(12, mod(int(state.run + 1, '233:13'), config.runs, '233:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:240 */
+/** spec/ticket/candidacy.mu:246 */
 function conclude(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
   state.passed = x.wrote(13, now)
@@ -526,23 +540,23 @@ function conclude(x: CandidacyWork, now: boolean): void {
   state.waiting = x.wrote(15, false)
 }
 
-/** spec/ticket/candidacy.mu:98 */
+/** spec/ticket/candidacy.mu:104 */
 function bidValue({ state }: CandidacyReading): number {
   return (state.bid ?? Bid$({ value: 0, failback: false })).value
 }
 
-/** spec/ticket/candidacy.mu:99 */
+/** spec/ticket/candidacy.mu:105 */
 function isWithdrawn(x: CandidacyReading): boolean {
   const { state } = x
   return state.bid !== null && bidValue(x) === 0
 }
 
-/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:101) */
+/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:107) */
 function isWatched({ config, state }: CandidacyReading): boolean {
   return state.bid !== null || config.floating
 }
 
-/** spec/ticket/candidacy.mu:102 */
+/** spec/ticket/candidacy.mu:108 */
 function isAvailable(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
@@ -550,7 +564,7 @@ function isAvailable(x: CandidacyReading): boolean {
   return !config.watches || !isWatched(x) && !state.unavailable
 }
 
-/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:108) */
+/** The reason, other than the handler, why this site may not own the ticket. (spec/ticket/candidacy.mu:114) */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -570,10 +584,10 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('108:46')
+  return unmatched('114:46')
 }
 
-/** spec/ticket/candidacy.mu:116 */
+/** spec/ticket/candidacy.mu:122 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -612,35 +626,35 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 165, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 185, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 186, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
-  /* 3 */ { kind: 'assign', file, line: 187, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
-  /* 4 */ { kind: 'assign', file, line: 189, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
-  /* 5 */ { kind: 'when', file, line: 191, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'partition := now', field: 'partition' },
-  /* 7 */ { kind: 'assign', file, line: 193, column: 5, text: 'unavailable := down', field: 'unavailable' },
-  /* 8 */ { kind: 'if', file, line: 205, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 9 */ { kind: 'if', file, line: 207, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 10 */ { kind: 'assign', file, line: 210, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 11 */ { kind: 'when', file, line: 226, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
-  /* 12 */ { kind: 'assign', file, line: 227, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 13 */ { kind: 'assign', file, line: 241, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 14 */ { kind: 'if', file, line: 245, column: 8, text: 'waiting' },
-  /* 15 */ { kind: 'assign', file, line: 246, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 16 */ { kind: 'when', file, line: 144, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
-  /* 17 */ { kind: 'assign', file, line: 148, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 18 */ { kind: 'assign', file, line: 149, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 19 */ { kind: 'assign', file, line: 153, column: 5, text: 'bid := next', field: 'bid' },
-  /* 20 */ { kind: 'assign', file, line: 157, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 21 */ { kind: 'if', file, line: 170, column: 8, text: 'leftActive' },
-  /* 22 */ { kind: 'assign', file, line: 170, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
-  /* 23 */ { kind: 'when', file, line: 175, column: 10, text: 'surveying', reason: 'no election waits' },
-  /* 24 */ { kind: 'assign', file, line: 176, column: 5, text: 'surveying := false', field: 'surveying' },
-  /* 25 */ { kind: 'assign', file, line: 201, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
-  /* 26 */ { kind: 'if', file, line: 202, column: 8, text: 'surveying' },
-  /* 27 */ { kind: 'if', file, line: 222, column: 8, text: 'bidValue() > 0' },
-  /* 28 */ { kind: 'when', file, line: 232, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 171, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 191, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 192, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
+  /* 3 */ { kind: 'assign', file, line: 193, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
+  /* 4 */ { kind: 'assign', file, line: 195, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
+  /* 5 */ { kind: 'when', file, line: 197, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'assign', file, line: 198, column: 5, text: 'partition := now', field: 'partition' },
+  /* 7 */ { kind: 'assign', file, line: 199, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 8 */ { kind: 'if', file, line: 211, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 9 */ { kind: 'if', file, line: 213, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 10 */ { kind: 'assign', file, line: 216, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 11 */ { kind: 'when', file, line: 232, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is no handler, or it is already running' },
+  /* 12 */ { kind: 'assign', file, line: 233, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 13 */ { kind: 'assign', file, line: 247, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 14 */ { kind: 'if', file, line: 251, column: 8, text: 'waiting' },
+  /* 15 */ { kind: 'assign', file, line: 252, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 16 */ { kind: 'when', file, line: 150, column: 10, text: 'not config.floating', reason: 'the stored state of a floating member may be outdated' },
+  /* 17 */ { kind: 'assign', file, line: 154, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 18 */ { kind: 'assign', file, line: 155, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 19 */ { kind: 'assign', file, line: 159, column: 5, text: 'bid := next', field: 'bid' },
+  /* 20 */ { kind: 'assign', file, line: 163, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 21 */ { kind: 'if', file, line: 176, column: 8, text: 'leftActive' },
+  /* 22 */ { kind: 'assign', file, line: 176, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
+  /* 23 */ { kind: 'when', file, line: 181, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 24 */ { kind: 'assign', file, line: 182, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 25 */ { kind: 'assign', file, line: 207, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 26 */ { kind: 'if', file, line: 208, column: 8, text: 'surveying' },
+  /* 27 */ { kind: 'if', file, line: 228, column: 8, text: 'bidValue() > 0' },
+  /* 28 */ { kind: 'when', file, line: 238, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {
@@ -662,7 +676,7 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
   draft: (before, write) => produce<CandidacyState, Open<CandidacyState>>(before, write),
 }
 
-/** spec/ticket/candidacy.mu:54 */
+/** spec/ticket/candidacy.mu:60 */
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
   emits: Standing | Consulted | RunHandler | SurveyCluster | KillHandler,
@@ -671,7 +685,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: '0958fb5eb4cdfc3d5b7a34e4536f5867baa072d1c543a66bedcb73ff6a44b636',
+  hash: 'a578dc6539c3799a29c9e5a13e259e20623f7f98b50ebbcda8546ee0419b0a14',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,17 +36,21 @@ import {
  * The host makes one call at a time, and reports what it saw. A write is repeated until it succeeds. A grant is also repeated
  * afterwards, because a cluster that restarts forgets it, but never beyond its lease. A handover has two writes: standby stops the
  * resources without the loss policy, and the revocation follows when they have stopped.
+ *
+ * The machine sends no messages. In a normal run, `WriteTicket` or `DrainTicket` leads to `WriteCib`, the host answers with
+ * `CibWritten`, and `SiteReported` follows once the resources have stopped. The models derived from `SitesKill` and `OutageRules`
+ * check that the service never runs at two sites (`once`).
  */
 
 const file = 'spec/ticket/cib-writer.mu'
 const { delay, unmatched } = partialOps(file)
 
-/** spec/ticket/cib-writer.mu:9 */
+/** spec/ticket/cib-writer.mu:13 */
 export type TicketEntry = 'Granted' | 'Standby' | 'Revoked'
 
 /**
- * What a Muster node recorded about one ticket when it shut down cleanly; `cluster/departure` computes it. `rebooted`: the machine
- * has booted since then. (spec/ticket/cib-writer.mu:13)
+ * The record that a Muster node writes about one ticket when it shuts down cleanly; `cluster/departure` computes it. `rebooted`: the
+ * machine has booted since then. (spec/ticket/cib-writer.mu:17)
  */
 export type Shutdown = Rec & {
   readonly activeHere: boolean
@@ -55,7 +59,7 @@ export type Shutdown = Rec & {
   readonly rebooted: boolean
 }
 
-/** spec/ticket/cib-writer.mu:15 */
+/** spec/ticket/cib-writer.mu:19 */
 export type WriteOutcome =
   | Rec & { readonly kind: 'WriteFailed' }
   | Rec & { readonly kind: 'NoSocket'; readonly shutdown: Shutdown | null }
@@ -63,21 +67,21 @@ export type WriteOutcome =
   | Rec & { readonly kind: 'PacemakerWrote'; readonly dcState: string | null; readonly stopped: boolean }
   | Rec & { readonly kind: 'CommandWrote' }
 
-/** Why the node beside this member has no socket. (spec/ticket/cib-writer.mu:27) */
+/** Why the node beside this member has no socket. (spec/ticket/cib-writer.mu:31) */
 export type NodeAbsence = 'ExitedUncleanly' | 'LeftActive' | 'LeftOthers' | 'SiteDown' | 'NeverReached'
 
 /**
  * To the host at the start: look for a grant in the CIB, and report it with `GrantFound`. Then `CibRead` follows.
- * (spec/ticket/cib-writer.mu:40)
+ * (spec/ticket/cib-writer.mu:44)
  */
 export type ReadCib = Rec & { readonly kind: 'ReadCib' }
 
-/** spec/ticket/cib-writer.mu:41 */
+/** spec/ticket/cib-writer.mu:45 */
 export type CibRead = Rec & { readonly kind: 'CibRead' }
 
 /**
  * To the host. `repeated`: the lease is that of the previous call. `observe`: find out whether the resources have stopped.
- * (spec/ticket/cib-writer.mu:43)
+ * (spec/ticket/cib-writer.mu:47)
  */
 export type WriteCib = Rec & {
   readonly kind: 'WriteCib'
@@ -89,12 +93,12 @@ export type WriteCib = Rec & {
   readonly observe: boolean
 }
 
-/** spec/ticket/cib-writer.mu:44 */
+/** spec/ticket/cib-writer.mu:48 */
 export type CibWritten = Rec & { readonly kind: 'CibWritten'; readonly outcome: WriteOutcome }
 
 /**
  * `validFor` is used only for a revocation, where it describes the lease of another site.
- * (spec/ticket/cib-writer.mu:47)
+ * (spec/ticket/cib-writer.mu:51)
  */
 export type WriteRequest = Rec & {
   readonly entry: TicketEntry
@@ -201,13 +205,13 @@ const SiteReported$ = maker<SiteReported>('kind', 'status')
 
 /**
  * Pacemaker's CIB need not show a start that is in flight, so its status counts only while the DC is idle. A file has no controller.
- * (spec/ticket/cib-writer.mu:50)
+ * (spec/ticket/cib-writer.mu:54)
  */
 export function statusIsComplete(dcState: string | null): boolean {
   return (dcState ?? 'S_IDLE') === 'S_IDLE'
 }
 
-/** spec/ticket/cib-writer.mu:52 */
+/** spec/ticket/cib-writer.mu:56 */
 export function absenceBy(shutdown: Shutdown | null, reached: boolean): NodeAbsence {
   if (shutdown === null) {
     return reached ? 'ExitedUncleanly' : 'NeverReached'
@@ -220,10 +224,10 @@ export function absenceBy(shutdown: Shutdown | null, reached: boolean): NodeAbse
   if (shutdown !== null) {
     return shutdown.lastNode ? 'SiteDown' : 'LeftOthers'
   }
-  return unmatched('52:65')
+  return unmatched('56:65')
 }
 
-/** spec/ticket/cib-writer.mu:58 */
+/** spec/ticket/cib-writer.mu:62 */
 export function statusWithoutNode(absence: NodeAbsence): SiteStatus | null {
   if (absence === 'ExitedUncleanly') return null
   if (absence === 'LeftActive') return 'LeftRunning'
@@ -247,7 +251,7 @@ export interface TicketWriterConfig {
 }
 
 export interface TicketWriterState {
-  /** The latest request, until nothing is left to do for it. */
+  /** The latest request, until it needs no further call. */
   readonly wanted: WriteRequest | null
   /** `wanted` has not been passed to the host yet. */
   readonly pending: boolean
@@ -317,7 +321,7 @@ function react(name: string): Reaction<TicketWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/cib-writer.mu:99 */
+/** spec/ticket/cib-writer.mu:103 */
 function onStart(x: TicketWriterWork): void {
   const { config, state } = x
   if (!x.asked(22, config.enabled && config.reads)) return x.refuse(22) // no grant can be found
@@ -325,14 +329,14 @@ function onStart(x: TicketWriterWork): void {
   x.emit(ReadCib$({ kind: 'ReadCib' }))
 }
 
-/** spec/ticket/cib-writer.mu:104 */
+/** spec/ticket/cib-writer.mu:108 */
 function onCibRead(x: TicketWriterWork): void {
   const { state } = x
   state.reading = x.wrote(24, false)
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:109 */
+/** spec/ticket/cib-writer.mu:113 */
 function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, awaited }: WriteTicket): void {
   const { state } = x
   if (x.asked(25, granted)) {
@@ -341,23 +345,23 @@ function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, aw
   request(x, granted ? 'Granted' : 'Revoked', owner, term, validFor, awaited)
 }
 
-/** spec/ticket/cib-writer.mu:114 */
+/** spec/ticket/cib-writer.mu:118 */
 function onDrainTicket(x: TicketWriterWork, { term, validFor }: DrainTicket): void {
   const { self } = x
   request(x, 'Standby', self, term, validFor, true)
 }
 
-/** spec/ticket/cib-writer.mu:135 */
+/** spec/ticket/cib-writer.mu:139 */
 function onRepeat(x: TicketWriterWork): void {
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:136 */
+/** spec/ticket/cib-writer.mu:140 */
 function onLease(x: TicketWriterWork): void {
-  x.ignore('it only measures the time')
+  x.ignore('the timer only measures time')
 }
 
-/** spec/ticket/cib-writer.mu:138 */
+/** spec/ticket/cib-writer.mu:142 */
 function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   const { config, state } = x
   if (!x.asked(27, state.calling !== null)) return x.refuse(27) // no call is in progress
@@ -387,12 +391,12 @@ function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   }
 }
 
-/** spec/ticket/cib-writer.mu:200 */
+/** spec/ticket/cib-writer.mu:204 */
 function onUnavailable(x: TicketWriterWork): void {
   x.emit(SiteUnavailable$({ kind: 'SiteUnavailable' }))
 }
 
-/** spec/ticket/cib-writer.mu:116 */
+/** spec/ticket/cib-writer.mu:120 */
 function request(
   x: TicketWriterWork,
   entry: TicketEntry,
@@ -409,21 +413,21 @@ function request(
   )
   state.pending = x.wrote(2, true)
   if (x.asked(3, entry !== 'Revoked' && config.leased)) {
-    x.arm(lease, delay(validFor, '120:45'))
+    x.arm(lease, delay(validFor, '124:45'))
   } else {
     x.cancel(lease)
   }
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:124 */
+/** spec/ticket/cib-writer.mu:128 */
 function call(x: TicketWriterWork): void {
   const { config, state } = x
   if (!x.asked(4, state.calling === null && !state.reading)) return // one call at a time
   if (!x.asked(5, state.wanted !== null)) return // the CIB is up to date
   const it = state.wanted
   if (it !== null) {
-    const validFor: number = it.entry === 'Revoked' ? it.validFor : x.left('spec/ticket/cib-writer.mu:127:65', lease)
+    const validFor: number = it.entry === 'Revoked' ? it.validFor : x.left('spec/ticket/cib-writer.mu:131:65', lease)
     const entry: TicketEntry = (config.leased && validFor === 0 ? 'Revoked' : it.entry) as TicketEntry
     x.emit(WriteCib$({
       kind: 'WriteCib',
@@ -441,7 +445,7 @@ function call(x: TicketWriterWork): void {
   } else {}
 }
 
-/** spec/ticket/cib-writer.mu:166 */
+/** spec/ticket/cib-writer.mu:170 */
 function written(
   x: TicketWriterWork,
   entry: TicketEntry,
@@ -467,7 +471,7 @@ function written(
     }
     if (it !== null) {
       if (x.asked(14, it.entry === 'Granted' && refresh !== null)) {
-        x.arm(repeat, delay(refresh ?? 0, '178:65'))
+        x.arm(repeat, delay(refresh ?? 0, '182:65'))
         break matched
       }
     }
@@ -484,16 +488,16 @@ function written(
   }
 }
 
-/** spec/ticket/cib-writer.mu:184 */
+/** spec/ticket/cib-writer.mu:188 */
 function report(x: TicketWriterWork, due: boolean, status: SiteStatus | null): void {
-  if (!x.asked(17, status !== null)) return // nobody waits for the resources, or they may be active
+  if (!x.asked(17, status !== null)) return // no report is due, or the resources may be active
   if (status !== null) {
-    if (!x.asked(18, due)) return // nobody waits for the resources, or they may be active
+    if (!x.asked(18, due)) return // no report is due, or the resources may be active
     x.emit(SiteReported$({ kind: 'SiteReported', status }))
   } else {}
 }
 
-/** spec/ticket/cib-writer.mu:189 */
+/** spec/ticket/cib-writer.mu:193 */
 function noteAbsence(x: TicketWriterWork, outcome: WriteOutcome): void {
   const { config, state } = x
   state.absence = x.wrote(19, outcome.kind === 'NoSocket' ? absenceBy(outcome.shutdown, state.reached) : null)
@@ -527,37 +531,37 @@ const settings: Settings<TicketWriterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 117, column: 10, text: 'config.enabled', reason: 'there is no CIB' },
-  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'wanted := Some(WriteRequest(entry, owner, term, if entry == Revoked then validFor else 0s, awaited))', field: 'wanted' },
-  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'pending := true', field: 'pending' },
-  /* 3 */ { kind: 'if', file, line: 120, column: 8, text: 'entry != Revoked and config.leased' },
-  /* 4 */ { kind: 'when', file, line: 125, column: 10, text: 'calling == None and not reading', reason: 'one call at a time' },
-  /* 5 */ { kind: 'when', file, line: 126, column: 10, text: 'wanted is Some(it)', reason: 'the CIB is up to date' },
-  /* 6 */ { kind: 'assign', file, line: 130, column: 5, text: 'calling := Some(entry)', field: 'calling' },
-  /* 7 */ { kind: 'assign', file, line: 131, column: 5, text: 'reporting := it.awaited', field: 'reporting' },
-  /* 8 */ { kind: 'assign', file, line: 132, column: 5, text: 'pending := false', field: 'pending' },
-  /* 9 */ { kind: 'assign', file, line: 167, column: 5, text: 'reached := true', field: 'reached' },
-  /* 10 */ { kind: 'assign', file, line: 168, column: 5, text: 'committed := entry == Granted', field: 'committed' },
-  /* 11 */ { kind: 'when', file, line: 171, column: 10, text: 'not pending', reason: 'a later request follows at once' },
-  /* 12 */ { kind: 'where', file, line: 173, column: 22, text: 'revokes' },
-  /* 13 */ { kind: 'assign', file, line: 174, column: 9, text: 'wanted := Some(it with { entry: Revoked })', field: 'wanted' },
-  /* 14 */ { kind: 'where', file, line: 178, column: 22, text: 'it.entry == Granted and refresh != None' },
-  /* 15 */ { kind: 'where', file, line: 179, column: 22, text: 'it.awaited and status == None' },
-  /* 16 */ { kind: 'assign', file, line: 180, column: 12, text: 'wanted := None', field: 'wanted' },
-  /* 17 */ { kind: 'when', file, line: 185, column: 10, text: 'status is Some(it) and due', reason: 'nobody waits for the resources, or they may be active' },
-  /* 18 */ { kind: 'when', file, line: 185, column: 33, text: 'due', reason: 'nobody waits for the resources, or they may be active' },
-  /* 19 */ { kind: 'assign', file, line: 190, column: 5, text: 'absence := match outcome { NoSocket(shutdown) => Some(absenceBy(shutdown, reached)) _ => None }', field: 'absence' },
-  /* 20 */ { kind: 'if', file, line: 194, column: 8, text: 'absence != Some(SiteDown)' },
-  /* 21 */ { kind: 'if', file, line: 196, column: 15, text: 'not armed(unavailable)' },
-  /* 22 */ { kind: 'when', file, line: 100, column: 10, text: 'config.enabled and config.reads', reason: 'no grant can be found' },
-  /* 23 */ { kind: 'assign', file, line: 101, column: 5, text: 'reading := true', field: 'reading' },
-  /* 24 */ { kind: 'assign', file, line: 105, column: 5, text: 'reading := false', field: 'reading' },
-  /* 25 */ { kind: 'if', file, line: 111, column: 8, text: 'granted' },
-  /* 26 */ { kind: 'assign', file, line: 111, column: 18, text: 'reporting := false', field: 'reporting' },
-  /* 27 */ { kind: 'when', file, line: 139, column: 10, text: 'calling != None', reason: 'no call is in progress' },
-  /* 28 */ { kind: 'assign', file, line: 142, column: 5, text: 'calling := None', field: 'calling' },
-  /* 29 */ { kind: 'assign', file, line: 143, column: 5, text: 'reporting := false', field: 'reporting' },
-  /* 30 */ { kind: 'if', file, line: 163, column: 8, text: 'pending' },
+  /* 0 */ { kind: 'when', file, line: 121, column: 10, text: 'config.enabled', reason: 'there is no CIB' },
+  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'wanted := Some(WriteRequest(entry, owner, term, if entry == Revoked then validFor else 0s, awaited))', field: 'wanted' },
+  /* 2 */ { kind: 'assign', file, line: 123, column: 5, text: 'pending := true', field: 'pending' },
+  /* 3 */ { kind: 'if', file, line: 124, column: 8, text: 'entry != Revoked and config.leased' },
+  /* 4 */ { kind: 'when', file, line: 129, column: 10, text: 'calling == None and not reading', reason: 'one call at a time' },
+  /* 5 */ { kind: 'when', file, line: 130, column: 10, text: 'wanted is Some(it)', reason: 'the CIB is up to date' },
+  /* 6 */ { kind: 'assign', file, line: 134, column: 5, text: 'calling := Some(entry)', field: 'calling' },
+  /* 7 */ { kind: 'assign', file, line: 135, column: 5, text: 'reporting := it.awaited', field: 'reporting' },
+  /* 8 */ { kind: 'assign', file, line: 136, column: 5, text: 'pending := false', field: 'pending' },
+  /* 9 */ { kind: 'assign', file, line: 171, column: 5, text: 'reached := true', field: 'reached' },
+  /* 10 */ { kind: 'assign', file, line: 172, column: 5, text: 'committed := entry == Granted', field: 'committed' },
+  /* 11 */ { kind: 'when', file, line: 175, column: 10, text: 'not pending', reason: 'a later request follows at once' },
+  /* 12 */ { kind: 'where', file, line: 177, column: 22, text: 'revokes' },
+  /* 13 */ { kind: 'assign', file, line: 178, column: 9, text: 'wanted := Some(it with { entry: Revoked })', field: 'wanted' },
+  /* 14 */ { kind: 'where', file, line: 182, column: 22, text: 'it.entry == Granted and refresh != None' },
+  /* 15 */ { kind: 'where', file, line: 183, column: 22, text: 'it.awaited and status == None' },
+  /* 16 */ { kind: 'assign', file, line: 184, column: 12, text: 'wanted := None', field: 'wanted' },
+  /* 17 */ { kind: 'when', file, line: 189, column: 10, text: 'status is Some(it) and due', reason: 'no report is due, or the resources may be active' },
+  /* 18 */ { kind: 'when', file, line: 189, column: 33, text: 'due', reason: 'no report is due, or the resources may be active' },
+  /* 19 */ { kind: 'assign', file, line: 194, column: 5, text: 'absence := match outcome { NoSocket(shutdown) => Some(absenceBy(shutdown, reached)) _ => None }', field: 'absence' },
+  /* 20 */ { kind: 'if', file, line: 198, column: 8, text: 'absence != Some(SiteDown)' },
+  /* 21 */ { kind: 'if', file, line: 200, column: 15, text: 'not armed(unavailable)' },
+  /* 22 */ { kind: 'when', file, line: 104, column: 10, text: 'config.enabled and config.reads', reason: 'no grant can be found' },
+  /* 23 */ { kind: 'assign', file, line: 105, column: 5, text: 'reading := true', field: 'reading' },
+  /* 24 */ { kind: 'assign', file, line: 109, column: 5, text: 'reading := false', field: 'reading' },
+  /* 25 */ { kind: 'if', file, line: 115, column: 8, text: 'granted' },
+  /* 26 */ { kind: 'assign', file, line: 115, column: 18, text: 'reporting := false', field: 'reporting' },
+  /* 27 */ { kind: 'when', file, line: 143, column: 10, text: 'calling != None', reason: 'no call is in progress' },
+  /* 28 */ { kind: 'assign', file, line: 146, column: 5, text: 'calling := None', field: 'calling' },
+  /* 29 */ { kind: 'assign', file, line: 147, column: 5, text: 'reporting := false', field: 'reporting' },
+  /* 30 */ { kind: 'if', file, line: 167, column: 8, text: 'pending' },
 ]
 
 const rules: Rules<TicketWriterConfig, TicketWriterState> = {
@@ -576,7 +580,7 @@ const rules: Rules<TicketWriterConfig, TicketWriterState> = {
   draft: (before, write) => produce<TicketWriterState, Open<TicketWriterState>>(before, write),
 }
 
-/** spec/ticket/cib-writer.mu:65 */
+/** spec/ticket/cib-writer.mu:69 */
 export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   hears: CibRead | WriteTicket | DrainTicket | CibWritten,
   emits: WriteCib | SiteReported | ReadCib | SiteUnavailable,
@@ -585,7 +589,7 @@ export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   kind: 'machine',
   name: 'TicketWriter',
   module: 'ticket/cib-writer',
-  hash: '12f6f0955426d6f88415c45b1fa84df70d29b8fb8090a0c4ca06f6f0c6a89cb0',
+  hash: '6a2b6c52dbae2de46811829f7e580d1e49fb69f2afd926ce0a963f59726a5c93',
   config: settings.fields,
   phases: [],
   state: rules.state,

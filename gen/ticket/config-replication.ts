@@ -20,11 +20,18 @@ import { type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../sr
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 /**
- * Which site may overwrite another's copy of the resources that depend on a ticket.
+ * Decides which site may overwrite another site's copy of the resources that depend on a ticket.
  *
- * Each copy has a version vector. A site counts an edit whenever its CIB differs from what it last saw or wrote there, and a copy
- * replaces only those whose edits it includes. So late and repeated offers need no sequence numbers, and a site that takes the
- * ticket over with an old copy cannot undo what it missed.
+ * Each copy has a version vector. A site counts an edit whenever its CIB differs from the copy that it last read or wrote, and a copy
+ * replaces only those whose edits it includes. Late and repeated offers therefore need no sequence numbers, and a site that takes the
+ * ticket over with an old copy cannot undo the edits that it missed.
+ *
+ * The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender emits `Publish`; the
+ * receiver emits `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender ends with `Acknowledged`.
+ *
+ * Invariants: no edit is lost unless an operator forces it (`noEditLost`, in `ConfigTwoSites`, `ConfigThreeSites` and `ConfigForced`),
+ * and copies go only from the owner to sites that accept them (`onlyOwnerSends`, `ownerKeepsItsCopy` and `optedIn`, in
+ * `ConfigDirection`).
  */
 
 const file = 'spec/ticket/config-replication.mu'
@@ -32,16 +39,16 @@ const { int } = partialOps(file)
 
 /**
  * A member that loses its state folder becomes another author, so that its new edits do not pass for known ones.
- * (spec/ticket/config-replication.mu:12)
+ * (spec/ticket/config-replication.mu:19)
  */
 export type Author = Rec & { readonly site: NodeId; readonly folder: string }
 
-/** spec/ticket/config-replication.mu:15 */
+/** spec/ticket/config-replication.mu:22 */
 export type Verdict = 'Proceed' | 'InSync' | 'Conflict' | 'NotOwner' | 'NotAccepted' | 'NothingDepends'
 
 /**
- * What the CIB records about its copy, each time that it is read. Another member process of this site may have written that.
- * (spec/ticket/config-replication.mu:26)
+ * The CIB's record of its copy, reported each time that the CIB is read. Another member process of this site may have written it.
+ * (spec/ticket/config-replication.mu:33)
  */
 export type Recall = Rec & {
   readonly kind: 'Recall'
@@ -51,7 +58,7 @@ export type Recall = Rec & {
 
 /**
  * `owner` is the ticket's, as far as this member knows. `local` has just been read from the CIB.
- * (spec/ticket/config-replication.mu:28)
+ * (spec/ticket/config-replication.mu:35)
  */
 export type Publish = Rec & {
   readonly kind: 'Publish'
@@ -60,7 +67,7 @@ export type Publish = Rec & {
   readonly local: number
 }
 
-/** spec/ticket/config-replication.mu:29 */
+/** spec/ticket/config-replication.mu:36 */
 export type Admit = Rec & {
   readonly kind: 'Admit'
   readonly sender: NodeId
@@ -68,7 +75,7 @@ export type Admit = Rec & {
   readonly accepts: boolean
 }
 
-/** spec/ticket/config-replication.mu:30 */
+/** spec/ticket/config-replication.mu:37 */
 export type Compare = Rec & {
   readonly kind: 'Compare'
   readonly version: SortedMap<Author, number>
@@ -78,7 +85,7 @@ export type Compare = Rec & {
 
 /**
  * The offer and its record are in the CIB, which had not changed since it was read for `Compare`.
- * (spec/ticket/config-replication.mu:32)
+ * (spec/ticket/config-replication.mu:39)
  */
 export type Stored = Rec & {
   readonly kind: 'Stored'
@@ -88,7 +95,7 @@ export type Stored = Rec & {
 
 /**
  * A receiver's answer. `force`: the operator discards that site's edits.
- * (spec/ticket/config-replication.mu:34)
+ * (spec/ticket/config-replication.mu:41)
  */
 export type Acknowledged = Rec & {
   readonly kind: 'Acknowledged'
@@ -99,7 +106,7 @@ export type Acknowledged = Rec & {
 
 /**
  * The result of each signal above but `Recall`, with this site's version.
- * (spec/ticket/config-replication.mu:36)
+ * (spec/ticket/config-replication.mu:43)
  */
 export type Decided = Rec & {
   readonly kind: 'Decided'
@@ -206,12 +213,12 @@ const Decided$ = maker<Decided>('kind', 'verdict', 'version')
 
 export const nothing: number = 0
 
-/** spec/ticket/config-replication.mu:38 */
+/** spec/ticket/config-replication.mu:45 */
 export function includes_(later: SortedMap<Author, number>, earlier: SortedMap<Author, number>): boolean {
   return pairs(earlier).every(([author, count]) => (get(later, author) ?? 0) >= count)
 }
 
-/** spec/ticket/config-replication.mu:40 */
+/** spec/ticket/config-replication.mu:47 */
 export function merged(a: SortedMap<Author, number>, b: SortedMap<Author, number>): SortedMap<Author, number> {
   return mapOf<Author, number>(
     union(keysOf(a), keysOf(b)).items.map(
@@ -270,7 +277,7 @@ function react(name: string): Reaction<ConfigReplicaWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/config-replication.mu:55 */
+/** spec/ticket/config-replication.mu:62 */
 function onStart(x: ConfigReplicaWork): void {
   const { config, state } = x
   if (x.asked(3, state.folder === '')) {
@@ -280,7 +287,7 @@ function onStart(x: ConfigReplicaWork): void {
 
 /**
  * An older record, as in a restored backup, is ignored: the restored copy then counts as an edit.
- * (spec/ticket/config-replication.mu:60)
+ * (spec/ticket/config-replication.mu:67)
  */
 function onRecall(x: ConfigReplicaWork, { version, recorded }: Recall): void {
   const { state } = x
@@ -291,7 +298,7 @@ function onRecall(x: ConfigReplicaWork, { version, recorded }: Recall): void {
 
 /**
  * Before the first grant there is no owner, and the operator chooses the source.
- * (spec/ticket/config-replication.mu:67)
+ * (spec/ticket/config-replication.mu:74)
  */
 function onPublish(x: ConfigReplicaWork, { owner, commanded, local }: Publish): void {
   const { self } = x
@@ -305,7 +312,7 @@ function onPublish(x: ConfigReplicaWork, { owner, commanded, local }: Publish): 
   }
 }
 
-/** spec/ticket/config-replication.mu:79 */
+/** spec/ticket/config-replication.mu:86 */
 function onAdmit(x: ConfigReplicaWork, { sender, owner, accepts }: Admit): void {
   const { config } = x
   if (x.asked(10, !accepts)) {
@@ -317,7 +324,7 @@ function onAdmit(x: ConfigReplicaWork, { sender, owner, accepts }: Admit): void 
   }
 }
 
-/** spec/ticket/config-replication.mu:89 */
+/** spec/ticket/config-replication.mu:96 */
 function onCompare(x: ConfigReplicaWork, { version, offered, local }: Compare): void {
   const { state } = x
   observe(x, local)
@@ -331,7 +338,7 @@ function onCompare(x: ConfigReplicaWork, { version, offered, local }: Compare): 
   }
 }
 
-/** spec/ticket/config-replication.mu:101 */
+/** spec/ticket/config-replication.mu:108 */
 function onStored(x: ConfigReplicaWork, { version, offered }: Stored): void {
   const { state } = x
   state.known = x.wrote(15, merged(version, state.known))
@@ -341,7 +348,7 @@ function onStored(x: ConfigReplicaWork, { version, offered }: Stored): void {
 
 /**
  * Forcing discards exactly the edits that the receiver reported, and none that it makes before the next offer arrives.
- * (spec/ticket/config-replication.mu:108)
+ * (spec/ticket/config-replication.mu:115)
  */
 function onAcknowledged(x: ConfigReplicaWork, { verdict, version, force }: Acknowledged): void {
   const { state } = x
@@ -357,7 +364,7 @@ function onAcknowledged(x: ConfigReplicaWork, { verdict, version, force }: Ackno
   }
 }
 
-/** spec/ticket/config-replication.mu:119 */
+/** spec/ticket/config-replication.mu:126 */
 function observe(x: ConfigReplicaWork, local: number): void {
   const { state } = x
   if (!x.asked(0, local !== state.digest)) return // nothing was edited
@@ -365,14 +372,14 @@ function observe(x: ConfigReplicaWork, local: number): void {
   countEdit(x)
 }
 
-/** spec/ticket/config-replication.mu:125 */
+/** spec/ticket/config-replication.mu:132 */
 function countEdit(x: ConfigReplicaWork): void {
   const { self, state } = x
   const author = Author$({ site: self, folder: state.folder })
-  state.known = x.wrote(2, put(state.known, author, int((get(state.known, author) ?? 0) + 1, '127:22')))
+  state.known = x.wrote(2, put(state.known, author, int((get(state.known, author) ?? 0) + 1, '134:22')))
 }
 
-/** spec/ticket/config-replication.mu:130 */
+/** spec/ticket/config-replication.mu:137 */
 function decide(x: ConfigReplicaWork, verdict: Verdict): void {
   const { state } = x
   x.emit(Decided$({ kind: 'Decided', verdict, version: state.known }))
@@ -390,27 +397,27 @@ const settings: Settings<ConfigReplicaConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 120, column: 10, text: 'local != digest', reason: 'nothing was edited' },
-  /* 1 */ { kind: 'assign', file, line: 121, column: 5, text: 'digest := local', field: 'digest' },
-  /* 2 */ { kind: 'assign', file, line: 127, column: 5, text: 'known[author] := (get(known, author) ?? 0) + 1', field: 'known' },
-  /* 3 */ { kind: 'if', file, line: 56, column: 8, text: 'folder == ""' },
-  /* 4 */ { kind: 'assign', file, line: 56, column: 23, text: 'folder := config.nonce', field: 'folder' },
-  /* 5 */ { kind: 'when', file, line: 61, column: 10, text: 'not includes(known, version)', reason: 'it is known' },
-  /* 6 */ { kind: 'assign', file, line: 62, column: 5, text: 'known := merged(known, version)', field: 'known' },
-  /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'digest := recorded', field: 'digest' },
-  /* 8 */ { kind: 'if', file, line: 69, column: 8, text: 'owner != Some(self) and not (owner == None and commanded)' },
-  /* 9 */ { kind: 'if', file, line: 71, column: 15, text: 'local == nothing' },
-  /* 10 */ { kind: 'if', file, line: 80, column: 8, text: 'not accepts' },
-  /* 11 */ { kind: 'if', file, line: 82, column: 15, text: 'sender not in config.sites or owner ?? sender != sender' },
-  /* 12 */ { kind: 'if', file, line: 91, column: 8, text: 'offered == digest' },
-  /* 13 */ { kind: 'assign', file, line: 92, column: 7, text: 'known := merged(known, version)', field: 'known' },
-  /* 14 */ { kind: 'if', file, line: 94, column: 15, text: 'includes(version, known)' },
-  /* 15 */ { kind: 'assign', file, line: 102, column: 5, text: 'known := merged(version, known)', field: 'known' },
-  /* 16 */ { kind: 'assign', file, line: 103, column: 5, text: 'digest := offered', field: 'digest' },
-  /* 17 */ { kind: 'if', file, line: 109, column: 8, text: 'verdict == Conflict and force' },
-  /* 18 */ { kind: 'assign', file, line: 110, column: 7, text: 'known := merged(known, version)', field: 'known' },
-  /* 19 */ { kind: 'if', file, line: 114, column: 10, text: 'verdict == InSync' },
-  /* 20 */ { kind: 'assign', file, line: 114, column: 30, text: 'known := merged(known, version)', field: 'known' },
+  /* 0 */ { kind: 'when', file, line: 127, column: 10, text: 'local != digest', reason: 'nothing was edited' },
+  /* 1 */ { kind: 'assign', file, line: 128, column: 5, text: 'digest := local', field: 'digest' },
+  /* 2 */ { kind: 'assign', file, line: 134, column: 5, text: 'known[author] := (get(known, author) ?? 0) + 1', field: 'known' },
+  /* 3 */ { kind: 'if', file, line: 63, column: 8, text: 'folder == ""' },
+  /* 4 */ { kind: 'assign', file, line: 63, column: 23, text: 'folder := config.nonce', field: 'folder' },
+  /* 5 */ { kind: 'when', file, line: 68, column: 10, text: 'not includes(known, version)', reason: 'it is known' },
+  /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'known := merged(known, version)', field: 'known' },
+  /* 7 */ { kind: 'assign', file, line: 70, column: 5, text: 'digest := recorded', field: 'digest' },
+  /* 8 */ { kind: 'if', file, line: 76, column: 8, text: 'owner != Some(self) and not (owner == None and commanded)' },
+  /* 9 */ { kind: 'if', file, line: 78, column: 15, text: 'local == nothing' },
+  /* 10 */ { kind: 'if', file, line: 87, column: 8, text: 'not accepts' },
+  /* 11 */ { kind: 'if', file, line: 89, column: 15, text: 'sender not in config.sites or owner ?? sender != sender' },
+  /* 12 */ { kind: 'if', file, line: 98, column: 8, text: 'offered == digest' },
+  /* 13 */ { kind: 'assign', file, line: 99, column: 7, text: 'known := merged(known, version)', field: 'known' },
+  /* 14 */ { kind: 'if', file, line: 101, column: 15, text: 'includes(version, known)' },
+  /* 15 */ { kind: 'assign', file, line: 109, column: 5, text: 'known := merged(version, known)', field: 'known' },
+  /* 16 */ { kind: 'assign', file, line: 110, column: 5, text: 'digest := offered', field: 'digest' },
+  /* 17 */ { kind: 'if', file, line: 116, column: 8, text: 'verdict == Conflict and force' },
+  /* 18 */ { kind: 'assign', file, line: 117, column: 7, text: 'known := merged(known, version)', field: 'known' },
+  /* 19 */ { kind: 'if', file, line: 121, column: 10, text: 'verdict == InSync' },
+  /* 20 */ { kind: 'assign', file, line: 121, column: 30, text: 'known := merged(known, version)', field: 'known' },
 ]
 
 const rules: Rules<ConfigReplicaConfig, ConfigReplicaState> = {
@@ -424,7 +431,7 @@ const rules: Rules<ConfigReplicaConfig, ConfigReplicaState> = {
   draft: (before, write) => produce<ConfigReplicaState, Open<ConfigReplicaState>>(before, write),
 }
 
-/** spec/ticket/config-replication.mu:43 */
+/** spec/ticket/config-replication.mu:50 */
 export const ConfigReplica: Machine<ConfigReplicaConfig, ConfigReplicaState, {
   hears: Recall | Publish | Admit | Compare | Stored | Acknowledged,
   emits: Decided,

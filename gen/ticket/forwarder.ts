@@ -39,12 +39,21 @@ import {
   RevokeCompletedShape,
 } from '../ticket/ticket.ts'
 
-/** Takes an operator's revoke or release to the owner, and asks until it has completed. */
+/**
+ * Delivers an operator's revoke or release to the owner of the ticket.
+ *
+ * In a normal run, `Delegate` makes this machine send `Forward`. The owner answers each copy with `Forwarded`: `Accepted` while its
+ * resources stop, and then `Completed`. If no answer comes, the operator is redirected to the owner. `RegistryRevokes` and
+ * `RegistryReleases` check that a forwarded command completes (`relinquished`).
+ */
 
 const file = 'spec/ticket/forwarder.mu'
 const { delay, int, min, unmatched, valueAt } = partialOps(file)
 
-/** spec/ticket/forwarder.mu:5 */
+/**
+ * A command that has not completed. `owners` are the sites that may own the ticket, and `timeouts` counts the unanswered requests.
+ * (spec/ticket/forwarder.mu:10)
+ */
 export type Errand = Rec & { readonly owners: SortedSet<NodeId>; readonly term: number; readonly silences: number }
 
 export const ErrandShape: RecordShape = {
@@ -70,7 +79,7 @@ const Forward$ = maker<Forward>('kind', 'command', 'term')
 
 export interface ForwarderConfig {
   readonly timeout: number
-  /** boothd never answers. */
+  /** The number of retransmissions. A boothd never answers. */
   readonly retries: number
   /** How often an owner that has accepted the command is asked whether it has completed. */
   readonly follow: number
@@ -114,49 +123,52 @@ function react(name: string): Reaction<ForwarderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/forwarder.mu:20 */
+/** spec/ticket/forwarder.mu:25 */
 function onDelegate(x: ForwarderWork, { command, owners, term }: Delegate): void {
   ask(x, command, Errand$({ owners, term, silences: 0 }))
 }
 
-/** spec/ticket/forwarder.mu:29 */
+/** spec/ticket/forwarder.mu:34 */
 function onPoll(x: ForwarderWork, { command }: Poll): void {
   const { config, state } = x
-  const errand = valueAt(state.errands, command, '30:18')
-  if (x.asked(2, errand.silences <= int(config.retries - 1, '31:27'))) {
-    ask(x, command, alter(errand, { silences: int(errand.silences + 1, '32:44') }))
+  const pending = valueAt(state.errands, command, '35:19')
+  if (x.asked(2, pending.silences <= int(config.retries - 1, '36:28'))) {
+    ask(x, command, alter(pending, { silences: int(pending.silences + 1, '37:45') }))
   } else {
     finish(x, command)
-    x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner: min(errand.owners, '35:38') }) }))
+    x.emit(Answered$({
+      kind: 'Answered',
+      result: Redirect$({ kind: 'Redirect', owner: min(pending.owners, '40:38') }),
+    }))
   }
 }
 
-/** spec/ticket/forwarder.mu:39 */
+/** spec/ticket/forwarder.mu:44 */
 function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: NodeId): void {
   const { config, state } = x
-  // nobody waits for it
+  // no such command is outstanding
   if (!x.asked(
     3,
-    has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '40:47').owners, peer),
+    has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '45:47').owners, peer),
   )) return x.refuse(3)
   matched: {
     if (progress === 'Accepted') {
       state.errands = x.wrote(
         4,
-        put(state.errands, command, alter(valueAt(state.errands, command, '43:9'), { silences: -1 })),
+        put(state.errands, command, alter(valueAt(state.errands, command, '48:9'), { silences: -1 })),
       )
-      x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '44:9'))
+      x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '49:9'))
       break matched
     }
     if (progress === 'NotOwner') {
-      if (x.asked(5, !same(valueAt(state.errands, command, '46:22').owners, setOf<NodeId>([peer])))) {
+      if (x.asked(5, !same(valueAt(state.errands, command, '51:22').owners, setOf<NodeId>([peer])))) {
         state.errands = x.wrote(
           6,
           put(
             state.errands,
             command,
-            alter(valueAt(state.errands, command, '46:61'), {
-              owners: without(valueAt(state.errands, command, '47:9').owners, setOf<NodeId>([peer])),
+            alter(valueAt(state.errands, command, '51:61'), {
+              owners: without(valueAt(state.errands, command, '52:9').owners, setOf<NodeId>([peer])),
             }),
           ),
         )
@@ -182,19 +194,19 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
       }
       break matched
     }
-    unmatched('41:5')
+    unmatched('46:5')
   }
 }
 
-/** spec/ticket/forwarder.mu:23 */
-function ask(x: ForwarderWork, command: Command, errand: Errand): void {
+/** spec/ticket/forwarder.mu:28 */
+function ask(x: ForwarderWork, command: Command, pending: Errand): void {
   const { config, state } = x
-  state.errands = x.wrote(0, put(state.errands, command, errand))
-  x.send(Forward$({ kind: 'Forward', command, term: errand.term }), errand.owners)
+  state.errands = x.wrote(0, put(state.errands, command, pending))
+  x.send(Forward$({ kind: 'Forward', command, term: pending.term }), pending.owners)
   x.arm(poll(command), config.timeout)
 }
 
-/** spec/ticket/forwarder.mu:63 */
+/** spec/ticket/forwarder.mu:68 */
 function finish(x: ForwarderWork, command: Command): void {
   const { state } = x
   state.errands = x.wrote(1, dropKeys(state.errands, setOf<Command>([command])))
@@ -216,14 +228,14 @@ const settings: Settings<ForwarderConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 24, column: 5, text: 'errands[command] := errand', field: 'errands' },
-  /* 1 */ { kind: 'assign', file, line: 64, column: 5, text: 'errands := errands - { command }', field: 'errands' },
-  /* 2 */ { kind: 'if', file, line: 31, column: 8, text: 'errand.silences <= config.retries - 1' },
-  /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'command in keys(errands) and peer in errands[command].owners', reason: 'nobody waits for it' },
-  /* 4 */ { kind: 'assign', file, line: 43, column: 9, text: 'errands[command].silences := -1', field: 'errands' },
-  /* 5 */ { kind: 'where', file, line: 46, column: 22, text: 'errands[command].owners != { peer }' },
-  /* 6 */ { kind: 'assign', file, line: 46, column: 61, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
-  /* 7 */ { kind: 'if', file, line: 58, column: 12, text: 'command == ToRevoke' },
+  /* 0 */ { kind: 'assign', file, line: 29, column: 5, text: 'errands[command] := pending', field: 'errands' },
+  /* 1 */ { kind: 'assign', file, line: 69, column: 5, text: 'errands := errands - { command }', field: 'errands' },
+  /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'pending.silences <= config.retries - 1' },
+  /* 3 */ { kind: 'when', file, line: 45, column: 10, text: 'command in keys(errands) and peer in errands[command].owners', reason: 'no such command is outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 48, column: 9, text: 'errands[command].silences := -1', field: 'errands' },
+  /* 5 */ { kind: 'where', file, line: 51, column: 22, text: 'errands[command].owners != { peer }' },
+  /* 6 */ { kind: 'assign', file, line: 51, column: 61, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
+  /* 7 */ { kind: 'if', file, line: 63, column: 12, text: 'command == ToRevoke' },
 ]
 
 const rules: Rules<ForwarderConfig, ForwarderState> = {
@@ -235,7 +247,7 @@ const rules: Rules<ForwarderConfig, ForwarderState> = {
   draft: (before, write) => produce<ForwarderState, Open<ForwarderState>>(before, write),
 }
 
-/** spec/ticket/forwarder.mu:7 */
+/** spec/ticket/forwarder.mu:12 */
 export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   hears: Delegate,
   emits: Answered | Declined | RevokeCompleted | HandedOver,
@@ -244,7 +256,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: '6891d7d11ab9160730e582a8e7adfc09abbe221bcbd83bfc23a1a9c1d05e1948',
+  hash: 'bc6dacda172715efd7bbfda87b6d794166495463b74b5f7f3815e16528d8a2ef',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -78,17 +78,21 @@ import {
 } from '../ticket/ticket.ts'
 
 /**
- * A ticket with `mode = manual`: no election, no lease and no failover. A grant takes effect at once, and lasts until it is revoked.
- * Only the operator keeps two sites from owning it: a site that has not heard of the owner, or is forced, takes it too.
+ * A ticket with `mode = manual`. It has no election, no lease and no failover: a grant takes effect at once, and lasts until it is
+ * revoked. The messages are those of `Ticket`, without the votes.
+ *
+ * In a normal run, an operator grants the ticket (`GrantTicket`), `Candidacy` finds no obstacle, and the site writes the grant to its
+ * CIB. It then announces itself with periodic `Heartbeat`s. After `RevokeTicket` it waits for its resources to stop, and sends
+ * `Revoke`.
+ *
+ * Only the operator prevents two owners: a site also accepts a grant if it does not know of the owner, or with `--immediate`. The
+ * machine reports that with `SeveralOwners`. `ConvergesManual` checks that the members eventually agree on the owner (`agreed`).
  */
 
 const file = 'spec/ticket/manual.mu'
 const { delay, int, min } = partialOps(file)
 
-/**
- * The other sites that claim the ticket while this member knows of more than one owner.
- * (spec/ticket/manual.mu:9)
- */
+/** This member knows of more than one site that claims the ticket. (spec/ticket/manual.mu:16) */
 export type SeveralOwners = Rec & { readonly kind: 'SeveralOwners'; readonly owners: SortedSet<NodeId> }
 
 export const SeveralOwnersShape: RecordShape = {
@@ -146,7 +150,7 @@ export interface ManualTicketState {
   readonly asked: Request | null
   readonly acked: SortedSet<NodeId>
   readonly retry: number
-  /** A grant waits for `Consulted`. */
+  /** A grant waits for `EligibilityChecked`. */
   readonly consulting: boolean
   readonly principal: boolean
   readonly armed: SortedSet<Named>
@@ -158,7 +162,7 @@ type ManualTicketWork = Work<ManualTicketConfig, ManualTicketState>
 
 const again: Named = again$({ kind: 'again' })
 
-/** As often as boothd, at least. */
+/** The owner sends heartbeats at least as often as boothd does. */
 const renew: Named = renew$({ kind: 'renew' })
 
 /** A revoke is repeated only `retries` times, so a member asks an owner whose heartbeats have stopped. */
@@ -220,7 +224,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/manual.mu:51 */
+/** spec/ticket/manual.mu:58 */
 function onStart(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (x.asked(17, config.floating)) {
@@ -232,11 +236,11 @@ function onStart(x: ManualTicketWork): void {
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   if (x.asked(21, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '45:19'), '58:34'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '52:19'), '65:34'))
   }
 }
 
-/** spec/ticket/manual.mu:60 */
+/** spec/ticket/manual.mu:67 */
 function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   const { state } = x
   if (!x.asked(22, !granted(x))) return x.refuse(22) // it knows
@@ -244,53 +248,53 @@ function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:65 */
+/** spec/ticket/manual.mu:72 */
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
-  if (!x.asked(24, validFor > 0)) return x.refuse(24) // the site does not have it
+  if (!x.asked(24, validFor > 0)) return x.refuse(24) // the site does not have the grant
   state.revoking = x.wrote(25, wasRevoking)
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:70 */
+/** spec/ticket/manual.mu:77 */
 function onShutDown(x: ManualTicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket/manual.mu:96 */
+/** spec/ticket/manual.mu:103 */
 function onRenew(x: ManualTicketWork): void {
   x.emit(Renewing$({ kind: 'Renewing' }))
   beat(x)
 }
 
-/** spec/ticket/manual.mu:106 */
+/** spec/ticket/manual.mu:113 */
 function onAgain(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(26, int(state.retry + 1, '107:14'))
+  state.retry = x.wrote(26, int(state.retry + 1, '114:14'))
   if (x.asked(27, state.retry <= config.retries)) {
     repeat(x)
   }
 }
 
-/** spec/ticket/manual.mu:118 */
+/** spec/ticket/manual.mu:125 */
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(28, state.asked === request)) return x.refuse(28) // nobody waits for it
+  if (!x.asked(28, state.asked === request)) return x.refuse(28) // no such acknowledgement is awaited
   state.acked = x.wrote(29, union(state.acked, setOf<NodeId>([peer])))
   if (x.asked(30, same(state.acked, others(x)))) {
     x.cancel(again)
   }
 }
 
-/** spec/ticket/manual.mu:123 */
+/** spec/ticket/manual.mu:130 */
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(31, granted(x) && owner === peer)) return x.refuse(31) // it is about no second owner
+  if (!x.asked(31, granted(x) && owner === peer)) return x.refuse(31) // the rejection names no second owner
   note(x, peer)
   state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
 }
 
-/** spec/ticket/manual.mu:131 */
+/** spec/ticket/manual.mu:138 */
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -299,16 +303,16 @@ function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   )
 }
 
-/** spec/ticket/manual.mu:132 */
+/** spec/ticket/manual.mu:139 */
 function onSilence(x: ManualTicketWork): void {
   const { config, self, state } = x
-  // no other site is believed to own it
+  // no other site is believed to own the ticket
   if (!x.asked(33, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(33)
   x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([self])))
-  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '45:19'), '135:5'))
+  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '52:19'), '142:5'))
 }
 
-/** Only a site's word about itself counts. (spec/ticket/manual.mu:138) */
+/** A member believes only a site's report about itself. (spec/ticket/manual.mu:145) */
 function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
   const { state } = x
   if (x.asked(34, owner === peer)) {
@@ -318,7 +322,7 @@ function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex
   }
 }
 
-/** spec/ticket/manual.mu:149 */
+/** spec/ticket/manual.mu:156 */
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
@@ -332,7 +336,7 @@ function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: Nod
   }
 }
 
-/** spec/ticket/manual.mu:157 */
+/** spec/ticket/manual.mu:164 */
 function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): void {
   follow(x, peer, theirs)
   x.send(
@@ -341,7 +345,7 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
   )
 }
 
-/** spec/ticket/manual.mu:161 */
+/** spec/ticket/manual.mu:168 */
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
@@ -357,7 +361,7 @@ function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): 
   }
 }
 
-/** spec/ticket/manual.mu:170 */
+/** spec/ticket/manual.mu:177 */
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
   if (x.asked(40, !has(config.sites, self))) {
@@ -374,7 +378,7 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket/manual.mu:184 */
+/** spec/ticket/manual.mu:191 */
 function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   const { state } = x
   if (!x.asked(45, state.consulting)) return x.refuse(45) // no grant waits
@@ -387,12 +391,12 @@ function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   }
 }
 
-/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:197) */
-function onStanding(x: ManualTicketWork, { willing, principal: acts }: Standing): void {
+/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:204) */
+function onStanding(x: ManualTicketWork, { willing, principal: actsForSite }: Standing): void {
   const { state } = x
-  const changed = acts !== state.principal
-  state.principal = x.wrote(47, acts)
-  if (!x.asked(48, granted(x))) return x.refuse(48) // it has nothing to give up
+  const changed = actsForSite !== state.principal
+  state.principal = x.wrote(47, actsForSite)
+  if (!x.asked(48, granted(x))) return x.refuse(48) // this site does not have the ticket
   if (x.asked(49, !willing)) {
     revoke(x)
   } else if (x.asked(50, changed && !state.revoking)) {
@@ -400,7 +404,7 @@ function onStanding(x: ManualTicketWork, { willing, principal: acts }: Standing)
   }
 }
 
-/** spec/ticket/manual.mu:204 */
+/** spec/ticket/manual.mu:211 */
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(51, granted(x))) {
@@ -414,13 +418,13 @@ function onRevokeTicket(x: ManualTicketWork): void {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '211:50')]),
+      owners: setOf<NodeId>([min(state.owners, '218:50')]),
       term: state.term,
     }))
   }
 }
 
-/** spec/ticket/manual.mu:214 */
+/** spec/ticket/manual.mu:221 */
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
   if (!x.asked(54, command === 'ToRevoke')) return x.refuse(54) // a manual ticket is not handed over
@@ -433,22 +437,22 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
 }
 
-/** spec/ticket/manual.mu:228 */
+/** spec/ticket/manual.mu:235 */
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
-  // no revoke waits, or nothing is known
+  // no revoke waits, or no stop is known
   if (!x.asked(57, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(57)
   stopped(x)
 }
 
-/** spec/ticket/manual.mu:72 */
+/** spec/ticket/manual.mu:79 */
 function acquire(x: ManualTicketWork): void {
   const { self } = x
   note(x, self)
   serve(x)
 }
 
-/** spec/ticket/manual.mu:76 */
+/** spec/ticket/manual.mu:83 */
 function serve(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(0, state.revoking)) {
@@ -459,7 +463,7 @@ function serve(x: ManualTicketWork): void {
   beat(x)
 }
 
-/** spec/ticket/manual.mu:80 */
+/** spec/ticket/manual.mu:87 */
 function write(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (!x.asked(1, has(config.sites, self))) return // an arbitrator has no CIB
@@ -473,35 +477,35 @@ function write(x: ManualTicketWork): void {
   }))
 }
 
-/** spec/ticket/manual.mu:84 */
+/** spec/ticket/manual.mu:91 */
 function note(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
   if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
-    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '45:19'), '86:70'))
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '52:19'), '93:70'))
   }
   if (x.asked(4, size(state.owners) > 1)) {
     x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
   }
 }
 
-/** spec/ticket/manual.mu:92 */
+/** spec/ticket/manual.mu:99 */
 function beat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '93:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '100:5'))
   ask(x, 'OfHeartbeat')
 }
 
-/** spec/ticket/manual.mu:100 */
-function ask(x: ManualTicketWork, what: Request): void {
+/** spec/ticket/manual.mu:107 */
+function ask(x: ManualTicketWork, request: Request): void {
   const { state } = x
-  state.asked = x.wrote(5, what)
+  state.asked = x.wrote(5, request)
   state.acked = x.wrote(6, emptySet<NodeId>())
   state.retry = x.wrote(7, 0)
   repeat(x)
 }
 
-/** spec/ticket/manual.mu:110 */
+/** spec/ticket/manual.mu:117 */
 function repeat(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(8, state.asked === 'OfRevoke')) {
@@ -512,7 +516,7 @@ function repeat(x: ManualTicketWork): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/manual.mu:141 */
+/** spec/ticket/manual.mu:148 */
 function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   const { self, state } = x
   const known = has(state.owners, owner)
@@ -526,15 +530,15 @@ function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/manual.mu:220 */
+/** spec/ticket/manual.mu:227 */
 function revoke(x: ManualTicketWork): void {
   const { state } = x
-  if (!x.asked(12, !state.revoking)) return // it is under way
+  if (!x.asked(12, !state.revoking)) return // a revoke is in progress
   state.revoking = x.wrote(13, true)
   drain(x)
 }
 
-/** spec/ticket/manual.mu:225 */
+/** spec/ticket/manual.mu:232 */
 function drain(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(14, config.reports)) {
@@ -544,7 +548,7 @@ function drain(x: ManualTicketWork): void {
   }
 }
 
-/** spec/ticket/manual.mu:232 */
+/** spec/ticket/manual.mu:239 */
 function stopped(x: ManualTicketWork): void {
   const { self, state } = x
   state.revoking = x.wrote(15, false)
@@ -555,17 +559,17 @@ function stopped(x: ManualTicketWork): void {
   x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
 }
 
-/** spec/ticket/manual.mu:47 */
+/** spec/ticket/manual.mu:54 */
 function others({ config, self }: ManualTicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket/manual.mu:48 */
+/** spec/ticket/manual.mu:55 */
 function granted({ self, state }: ManualTicketReading): boolean {
   return has(state.owners, self)
 }
 
-/** spec/ticket/manual.mu:49 */
+/** spec/ticket/manual.mu:56 */
 function leader(x: ManualTicketReading): NodeId | null {
   const { self, state } = x
   return granted(x) ? self : first(toList(state.owners))
@@ -604,64 +608,64 @@ const settings: Settings<ManualTicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 77, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 81, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 85, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 86, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
-  /* 4 */ { kind: 'if', file, line: 87, column: 8, text: 'size(owners) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 101, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 6 */ { kind: 'assign', file, line: 102, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 7 */ { kind: 'assign', file, line: 103, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 8 */ { kind: 'if', file, line: 111, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 9 */ { kind: 'assign', file, line: 144, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 10 */ { kind: 'if', file, line: 145, column: 8, text: 'not known and not granted()' },
-  /* 11 */ { kind: 'if', file, line: 147, column: 8, text: 'size(owners) > 1' },
-  /* 12 */ { kind: 'when', file, line: 221, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 13 */ { kind: 'assign', file, line: 222, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 14 */ { kind: 'if', file, line: 226, column: 8, text: 'config.reports' },
-  /* 15 */ { kind: 'assign', file, line: 233, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 16 */ { kind: 'assign', file, line: 234, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 17 */ { kind: 'if', file, line: 52, column: 8, text: 'config.floating' },
-  /* 18 */ { kind: 'assign', file, line: 53, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 19 */ { kind: 'assign', file, line: 54, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 20 */ { kind: 'if', file, line: 56, column: 8, text: 'granted()' },
-  /* 21 */ { kind: 'if', file, line: 58, column: 8, text: 'owners - { self } != {}' },
-  /* 22 */ { kind: 'when', file, line: 61, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 23 */ { kind: 'assign', file, line: 62, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 24 */ { kind: 'when', file, line: 66, column: 10, text: 'validFor > 0s', reason: 'the site does not have it' },
-  /* 25 */ { kind: 'assign', file, line: 67, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 26 */ { kind: 'assign', file, line: 107, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 27 */ { kind: 'if', file, line: 108, column: 8, text: 'retry <= config.retries' },
-  /* 28 */ { kind: 'when', file, line: 119, column: 10, text: 'asked == Some(request)', reason: 'nobody waits for it' },
-  /* 29 */ { kind: 'assign', file, line: 120, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 30 */ { kind: 'if', file, line: 121, column: 8, text: 'acked == others()' },
-  /* 31 */ { kind: 'when', file, line: 124, column: 10, text: 'granted() and owner == Some(peer)', reason: 'it is about no second owner' },
-  /* 32 */ { kind: 'assign', file, line: 126, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 33 */ { kind: 'when', file, line: 133, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own it' },
-  /* 34 */ { kind: 'if', file, line: 139, column: 8, text: 'owner == Some(peer)' },
-  /* 35 */ { kind: 'assign', file, line: 139, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 36 */ { kind: 'if', file, line: 151, column: 8, text: 'granted()' },
-  /* 37 */ { kind: 'assign', file, line: 163, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 38 */ { kind: 'if', file, line: 165, column: 8, text: 'granted()' },
-  /* 39 */ { kind: 'if', file, line: 165, column: 37, text: 'known' },
-  /* 40 */ { kind: 'if', file, line: 171, column: 8, text: 'not self in config.sites' },
-  /* 41 */ { kind: 'if', file, line: 173, column: 15, text: 'granted() and not revoking' },
-  /* 42 */ { kind: 'if', file, line: 175, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 43 */ { kind: 'if', file, line: 177, column: 15, text: 'not principal' },
-  /* 44 */ { kind: 'assign', file, line: 180, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 45 */ { kind: 'when', file, line: 185, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 46 */ { kind: 'assign', file, line: 186, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 47 */ { kind: 'assign', file, line: 199, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 48 */ { kind: 'when', file, line: 200, column: 10, text: 'granted()', reason: 'it has nothing to give up' },
-  /* 49 */ { kind: 'if', file, line: 201, column: 8, text: 'not willing' },
-  /* 50 */ { kind: 'if', file, line: 201, column: 41, text: 'changed and not revoking' },
-  /* 51 */ { kind: 'if', file, line: 205, column: 8, text: 'granted()' },
-  /* 52 */ { kind: 'if', file, line: 207, column: 10, text: 'revoking' },
-  /* 53 */ { kind: 'if', file, line: 208, column: 15, text: 'owners == {}' },
-  /* 54 */ { kind: 'when', file, line: 215, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 55 */ { kind: 'if', file, line: 216, column: 8, text: 'granted()' },
-  /* 56 */ { kind: 'if', file, line: 217, column: 8, text: 'not granted()' },
-  /* 57 */ { kind: 'when', file, line: 229, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or nothing is known' },
+  /* 0 */ { kind: 'if', file, line: 84, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 88, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 92, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 93, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
+  /* 4 */ { kind: 'if', file, line: 94, column: 8, text: 'size(owners) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 108, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 8 */ { kind: 'if', file, line: 118, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 9 */ { kind: 'assign', file, line: 151, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 10 */ { kind: 'if', file, line: 152, column: 8, text: 'not known and not granted()' },
+  /* 11 */ { kind: 'if', file, line: 154, column: 8, text: 'size(owners) > 1' },
+  /* 12 */ { kind: 'when', file, line: 228, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 13 */ { kind: 'assign', file, line: 229, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 14 */ { kind: 'if', file, line: 233, column: 8, text: 'config.reports' },
+  /* 15 */ { kind: 'assign', file, line: 240, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 16 */ { kind: 'assign', file, line: 241, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 17 */ { kind: 'if', file, line: 59, column: 8, text: 'config.floating' },
+  /* 18 */ { kind: 'assign', file, line: 60, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 19 */ { kind: 'assign', file, line: 61, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 20 */ { kind: 'if', file, line: 63, column: 8, text: 'granted()' },
+  /* 21 */ { kind: 'if', file, line: 65, column: 8, text: 'owners - { self } != {}' },
+  /* 22 */ { kind: 'when', file, line: 68, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 23 */ { kind: 'assign', file, line: 69, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 24 */ { kind: 'when', file, line: 73, column: 10, text: 'validFor > 0s', reason: 'the site does not have the grant' },
+  /* 25 */ { kind: 'assign', file, line: 74, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 26 */ { kind: 'assign', file, line: 114, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 27 */ { kind: 'if', file, line: 115, column: 8, text: 'retry <= config.retries' },
+  /* 28 */ { kind: 'when', file, line: 126, column: 10, text: 'asked == Some(request)', reason: 'no such acknowledgement is awaited' },
+  /* 29 */ { kind: 'assign', file, line: 127, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 30 */ { kind: 'if', file, line: 128, column: 8, text: 'acked == others()' },
+  /* 31 */ { kind: 'when', file, line: 131, column: 10, text: 'granted() and owner == Some(peer)', reason: 'the rejection names no second owner' },
+  /* 32 */ { kind: 'assign', file, line: 133, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 33 */ { kind: 'when', file, line: 140, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own the ticket' },
+  /* 34 */ { kind: 'if', file, line: 146, column: 8, text: 'owner == Some(peer)' },
+  /* 35 */ { kind: 'assign', file, line: 146, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 36 */ { kind: 'if', file, line: 158, column: 8, text: 'granted()' },
+  /* 37 */ { kind: 'assign', file, line: 170, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 38 */ { kind: 'if', file, line: 172, column: 8, text: 'granted()' },
+  /* 39 */ { kind: 'if', file, line: 172, column: 37, text: 'known' },
+  /* 40 */ { kind: 'if', file, line: 178, column: 8, text: 'not self in config.sites' },
+  /* 41 */ { kind: 'if', file, line: 180, column: 15, text: 'granted() and not revoking' },
+  /* 42 */ { kind: 'if', file, line: 182, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 43 */ { kind: 'if', file, line: 184, column: 15, text: 'not principal' },
+  /* 44 */ { kind: 'assign', file, line: 187, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 45 */ { kind: 'when', file, line: 192, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 46 */ { kind: 'assign', file, line: 193, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 47 */ { kind: 'assign', file, line: 206, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 48 */ { kind: 'when', file, line: 207, column: 10, text: 'granted()', reason: 'this site does not have the ticket' },
+  /* 49 */ { kind: 'if', file, line: 208, column: 8, text: 'not willing' },
+  /* 50 */ { kind: 'if', file, line: 208, column: 41, text: 'changed and not revoking' },
+  /* 51 */ { kind: 'if', file, line: 212, column: 8, text: 'granted()' },
+  /* 52 */ { kind: 'if', file, line: 214, column: 10, text: 'revoking' },
+  /* 53 */ { kind: 'if', file, line: 215, column: 15, text: 'owners == {}' },
+  /* 54 */ { kind: 'when', file, line: 222, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 55 */ { kind: 'if', file, line: 223, column: 8, text: 'granted()' },
+  /* 56 */ { kind: 'if', file, line: 224, column: 8, text: 'not granted()' },
+  /* 57 */ { kind: 'when', file, line: 236, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or no stop is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {
@@ -680,7 +684,7 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
   draft: (before, write) => produce<ManualTicketState, Open<ManualTicketState>>(before, write),
 }
 
-/** spec/ticket/manual.mu:11 */
+/** spec/ticket/manual.mu:18 */
 export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   hears: GrantFound | Resume | ShutDown | GrantTicket | Consulted | Standing | RevokeTicket | SiteReported,
   emits: WriteTicket
@@ -698,7 +702,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: '6a121e5736b21036e51e4496d38f08985f269e1df895c0d7a2f8cfaf4c4d2ffa',
+  hash: '41a35edfde50bb4ceda9a21e1eb5c4d4077699dba31d8ca5fb68ef9a4f93a2b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

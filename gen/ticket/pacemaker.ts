@@ -9,7 +9,7 @@ import { type Work_, promoted } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import type { Partition } from '../ticket/candidacy.ts'
 
-/** What a ticket member concludes from the CIB of a Pacemaker site, with its status section. */
+/** Functions with which a ticket member reads the CIB of a Pacemaker site, including its status section. */
 
 const file = 'spec/ticket/pacemaker.mu'
 const { itemAt, nested } = partialOps(file)
@@ -41,8 +41,8 @@ export function isMember(node: NodeEntry): boolean {
 }
 
 /**
- * Whether nothing that depends on the ticket is or may be active. It may be on a node that is unclean, or that is offline for a
- * partition without quorum. (spec/ticket/pacemaker.mu:26)
+ * Whether all resources that depend on the ticket are known to be inactive. A resource may be active on a node that is unclean, or
+ * that is offline for a partition without quorum. (spec/ticket/pacemaker.mu:26)
  */
 export function dependentsStopped(work: Work_, ticket: string): boolean {
   const unseen = work.hosts.items.some(host => host.unclean || !work.options.quorate && !host.online)

@@ -38,25 +38,26 @@ import {
 } from '../ticket/ticket.ts'
 
 /**
- * Turns what the cluster of a site says about itself into signals for the other machines of a member: the partition of its node, a
- * manual grant that the member has forgotten, and the lease and settings that a floating member inherits.
+ * Converts a survey of the site's cluster into signals for the other machines of a member: the partition of its node (`PartitionIs`),
+ * a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
+ * and `Resume`). It sends no messages. `RegistryMoves` and the models derived from `OutageRules` include it.
  */
 
 const file = 'spec/ticket/site-status.mu'
 
 /**
- * A grant in the cluster. A Muster node times its lease itself, and does not say how much is left.
- * (spec/ticket/site-status.mu:10)
+ * A grant in the cluster. A Muster node times its lease itself, and does not report the remainder.
+ * (spec/ticket/site-status.mu:11)
  */
 export type ClusterGrant = Rec & { readonly remaining: number | null }
 
-/** spec/ticket/site-status.mu:11 */
+/** spec/ticket/site-status.mu:12 */
 export type ClusterSurvey = Rec & { readonly partition: Partition; readonly grant: ClusterGrant | null }
 
 /**
- * What a floating member keeps in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest term with
- * an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
- * (spec/ticket/site-status.mu:15)
+ * The state that a floating member stores in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest
+ * term with an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
+ * (spec/ticket/site-status.mu:16)
  */
 export type StoredSettings = Rec & {
   readonly bid: Bid | null
@@ -70,7 +71,7 @@ export type StoredSettings = Rec & {
 
 /**
  * From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
- * (spec/ticket/site-status.mu:26)
+ * (spec/ticket/site-status.mu:27)
  */
 export type ClusterSurveyed = Rec & {
   readonly kind: 'ClusterSurveyed'
@@ -78,7 +79,7 @@ export type ClusterSurveyed = Rec & {
   readonly shutdown: Shutdown | null
 }
 
-/** From the host, once, at the start of a floating member. (spec/ticket/site-status.mu:28) */
+/** From the host, once, at the start of a floating member. (spec/ticket/site-status.mu:29) */
 export type TakeOver = Rec & {
   readonly kind: 'TakeOver'
   readonly survey: ClusterSurvey
@@ -185,7 +186,7 @@ function react(name: string): Reaction<SiteSurveyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/site-status.mu:43 */
+/** spec/ticket/site-status.mu:44 */
 function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurveyed): void {
   const { state } = x
   if (survey === null) {
@@ -207,7 +208,7 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
 
 /**
  * A survey in progress could otherwise bring back a grant that is revoked meanwhile.
- * (spec/ticket/site-status.mu:55)
+ * (spec/ticket/site-status.mu:56)
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   const { state } = x
@@ -216,7 +217,7 @@ function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   }
 }
 
-/** spec/ticket/site-status.mu:59 */
+/** spec/ticket/site-status.mu:60 */
 function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver): void {
   const { config } = x
   const validFor: number = given(
@@ -251,11 +252,11 @@ const settings: Settings<SiteSurveyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 48, column: 14, text: 'searching and canRun(it.partition)', reason: 'only a quorate partition knows all grants' },
-  /* 1 */ { kind: 'assign', file, line: 49, column: 9, text: 'searching := false', field: 'searching' },
-  /* 2 */ { kind: 'if', file, line: 50, column: 12, text: 'it.grant != None' },
-  /* 3 */ { kind: 'if', file, line: 56, column: 8, text: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 56, column: 18, text: 'searching := false', field: 'searching' },
+  /* 0 */ { kind: 'when', file, line: 49, column: 14, text: 'searching and canRun(it.partition)', reason: 'only a quorate partition knows all grants' },
+  /* 1 */ { kind: 'assign', file, line: 50, column: 9, text: 'searching := false', field: 'searching' },
+  /* 2 */ { kind: 'if', file, line: 51, column: 12, text: 'it.grant != None' },
+  /* 3 */ { kind: 'if', file, line: 57, column: 8, text: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 57, column: 18, text: 'searching := false', field: 'searching' },
 ]
 
 const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
@@ -267,7 +268,7 @@ const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
   draft: (before, write) => produce<SiteSurveyState, Open<SiteSurveyState>>(before, write),
 }
 
-/** spec/ticket/site-status.mu:33 */
+/** spec/ticket/site-status.mu:34 */
 export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   hears: ClusterSurveyed | WriteTicket | TakeOver,
   emits: PartitionIs | GrantFound | Restore | Resume,
@@ -276,7 +277,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/site-status',
-  hash: '3d853f613332ddf9ed9cace988f973f4adf3d0a25a5093c83eef994f429dad07',
+  hash: 'fc234b87accb28842e66e54255c49a513ec47847f37c734c84ab3e2586747819',
   config: settings.fields,
   phases: [],
   state: rules.state,

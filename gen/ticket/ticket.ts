@@ -36,42 +36,74 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type Offer, OfferShape, outbids, reclaims, wouldTake } from '../ticket/bids.ts'
 
 /**
- * Tickets between sites: one of several clusters that are far apart may run what depends on a ticket. Members are sites, which can
- * own it, and arbitrators, which only vote. The protocol is booth's as boothd 1.0 speaks it, in booth's words. Each ticket
- * has a machine of its own.
+ * The ticket protocol. It decides which of several distant clusters may run the resources that depend on a ticket. A member is a site,
+ * which can own the ticket, or an arbitrator, which only votes. Each ticket has its own instance of the machine.
  *
- * An owner renews in two steps: a heartbeat that a majority acknowledges extends its lease, and an update then tells the
- * others. Whoever misses the update has a lease that ends before the owner's, and so two sites come to own one ticket.
- * `Registry` does not let that happen. To acknowledge a heartbeat is then to promise a whole lease, and the owner
- * counts its own from before it asked, shorter by what clocks may differ. The grant in the site's cluster expires with it.
+ * The machine runs one of two protocols. `Booth` is that of boothd 1.0: a follower that misses an update holds a lease that ends
+ * before the owner's, so two sites can own the ticket. `Registry` prevents that. An acknowledged heartbeat is then a promise of a full
+ * lease, the owner times its own lease from before the heartbeat, less the clock drift, and the grant in its cluster expires with that
+ * lease. Elections only choose the site that asks for a lease, so bids cannot endanger it.
  *
- * A voluntary handover (revoke, shutdown) renews the lease until the site reports that its resources have stopped. After an
- * involuntary loss nobody can be asked: the site has `acquireAfter` to stop them or to fence their nodes.
+ * Messages (`ticket/messages`). `RequestVote` and `VoteFor` elect an owner. `Heartbeat` and `Update` renew its lease, and `Revoke`
+ * ends it; each is answered by `Ack`. `Rejected` refuses a request. `AskStatus` and `MyIndex` exchange status, and `Forward` and
+ * `Forwarded` carry an operator's command to the owner.
  *
- * Elections only choose who asks for a lease, so bids cannot endanger it. A floating member is a resource of its site's cluster. It
- * starts without stored state on whichever node it runs, and renews the lease that it finds in the cluster.
+ * A normal run:
  *
- * `ticket/properties/convergence` states what holds once faults end. `ticket/cib-writer` decides when the resources of a site have stopped.
+ * 1. An operator grants the ticket at a site (`GrantTicket`). The site becomes `Candidate` and sends `RequestVote`.
+ * 2. With the votes of a majority, it becomes `Leader` and sends `Heartbeat`. The other members become `Follower` and acknowledge.
+ * 3. A majority of acknowledgements confirms the lease. The owner sends `Update`, and grants the ticket in its CIB (`WriteTicket`).
+ * 4. The owner repeats the heartbeat and the update every `renewalFreq`.
+ * 5. On a revoke, a release or a registry's shutdown, the owner keeps renewing until its resources have stopped, and then gives the
+ * ticket up.
+ * 6. If the owner is cut off instead, its lease expires. It has `acquireAfter` to stop its resources or to fence their nodes, and then
+ * the other members elect a new owner.
+ *
+ * Invariants of the registry, with some of the models in ticket/models that check them:
+ *
+ * - At most one site has the grant: `oneOwner`, in `TicketRegistry` and `TicketRegistryDrift`. `TicketLostUpdate` shows booth's
+ * violation.
+ * - The service runs at one site at most: `once`, in `SitesKill` and its derived models. `registry-assumptions` drops each assumption.
+ * - A term has one winner, and a revoked ticket stays revoked: `oneWinnerPerTerm` and `staysRevoked`, in `RegistryElects` and its
+ * derived models.
+ * - Liveness: after the faults end, the members agree on an owner and the service runs: `agreed` and `served`, in the models derived
+ * from `ConvergenceRules` and `OutageRules`. `ticket/properties/convergence` states the assumptions.
+ *
+ * This file has the settings, the state, the start and retransmission. The parts are:
+ *
+ * - `ticket/registry-rules`: the rules in which the registry differs from booth.
+ * - `ticket/election`: grants, candidates and votes.
+ * - `ticket/lease`: the renewal and expiry of the lease.
+ * - `ticket/handover`: revokes, releases and shutdown.
+ * - `ticket/site-grant`: the grant in the site's CIB, and the stop of its resources.
+ * - `ticket/status-exchange`: how a member learns the current owner.
+ * - `ticket/bidding`: offers and fail-back.
+ * - `ticket/floating`: a member that runs as a resource of its site's cluster.
  */
 
 const file = 'spec/ticket/ticket.mu'
 const { delay, div, int, mod, unmatched, valueAt } = partialOps(file)
 
-/** Why an election is held. (spec/ticket/ticket.mu:21) */
+/** The reason for an election. (spec/ticket/ticket.mu:48) */
 export type Reason = 'Admin' | 'TicketLost' | 'Reacquire' | 'StepDown'
 
-/** What is to be acknowledged. (spec/ticket/ticket.mu:23) */
+/** The kind of message that an `Ack` acknowledges. (spec/ticket/ticket.mu:50) */
 export type Request = 'OfHeartbeat' | 'OfUpdate' | 'OfRevoke'
 
-/** spec/ticket/ticket.mu:24 */
+/** spec/ticket/ticket.mu:51 */
 export type Refusal = 'TermOutdated' | 'TermStillValid' | 'YouOutdated'
 
-/** Whose promise is kept: what boothd does, or that no two sites own a ticket. (spec/ticket/ticket.mu:26) */
+/**
+ * The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket.
+ * (spec/ticket/ticket.mu:53)
+ */
 export type Keeping = 'Booth' | 'Registry'
 
 /**
- * What an operator is told. `Pending`: won, but a site that did not answer may still own it; `Redirect`: ask the owner;
- * `Revoking`: the revoke is stored, and completes when the resources have stopped. (spec/ticket/ticket.mu:29)
+ * The answer to an operator. `More`: the request is accepted, and a result follows. `Pending`: the election is won, but another site
+ * may still own the ticket or be stopping its resources. `Overgrant`: the ticket is already granted. `Idle`: it is not granted.
+ * `Redirect`: the operator must ask the owner. `NoSite`: this member is an arbitrator. `Revoking`: the revoke is stored, and completes
+ * when the resources have stopped. (spec/ticket/ticket.mu:58)
  */
 export type Result =
   | Rec & { readonly kind: 'Success' }
@@ -84,14 +116,14 @@ export type Result =
   | Rec & { readonly kind: 'Revoking' }
 
 /**
- * `AllStopped`: the ticket is revoked in the CIB, and nothing that depends on it is active. `Unobserved`: it is revoked, and the
- * resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come, and the end
- * of the lease stops whatever other nodes run. `LeftRunning`: it was shut down and left resources active that nothing will stop.
- * (spec/ticket/ticket.mu:33)
+ * A site's report on the resources of the ticket. `AllStopped`: the ticket is revoked in the CIB, and no dependent resource is active.
+ * `Unobserved`: it is revoked, and the resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut
+ * down, so no report will come, and the end of the lease stops the resources on other nodes. `LeftRunning`: that node was shut down
+ * and left unmanaged resources active. (spec/ticket/ticket.mu:63)
  */
 export type SiteStatus = 'AllStopped' | 'Unobserved' | 'NodeShutDown' | 'LeftRunning'
 
-/** Why an operator's request is refused. `NoTaker`: no other site answers and bids. (spec/ticket/ticket.mu:35) */
+/** Why an operator's request is refused. `NoTaker`: no other site answers and bids. (spec/ticket/ticket.mu:65) */
 export type Obstacle =
   | Rec & { readonly kind: 'NoBid' }
   | Rec & { readonly kind: 'NoQuorum' }
@@ -99,18 +131,22 @@ export type Obstacle =
   | Rec & { readonly kind: 'PrerequisiteFailed'; readonly name: string }
   | Rec & { readonly kind: 'NoTaker' }
 
-/** What only the owner can do. (spec/ticket/ticket.mu:37) */
+/** An operator's command that only the owner can execute. (spec/ticket/ticket.mu:67) */
 export type Command = 'ToRevoke' | 'ToRelease'
 
-/** spec/ticket/ticket.mu:38 */
+/**
+ * The state of a forwarded command. `Unwanted`: no other site would take the released ticket.
+ * (spec/ticket/ticket.mu:69)
+ */
 export type Progress = 'Accepted' | 'Completed' | 'NotOwner' | 'Unwanted'
 
-/** `validFor` is what is left of the owner's lease, as far as the sender knows. (spec/ticket/ticket.mu:41) */
+/** Asks a member for its view of the ticket. (spec/ticket/ticket.mu:72) */
 export type AskStatus = Rec & { readonly kind: 'AskStatus' }
 
 /**
- * `vacant`: the ticket has lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that
- * `inquires` sends it for such a ticket. (spec/ticket/ticket.mu:44)
+ * The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
+ * lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that `inquires` sends it for such a
+ * ticket. (spec/ticket/ticket.mu:76)
  */
 export type MyIndex = Rec & {
   readonly kind: 'MyIndex'
@@ -123,7 +159,7 @@ export type MyIndex = Rec & {
 
 /**
  * `lastOwned` is the sender's variable of that name. Only members of a registry send it.
- * (spec/ticket/ticket.mu:46)
+ * (spec/ticket/ticket.mu:78)
  */
 export type RequestVote = Rec & {
   readonly kind: 'RequestVote'
@@ -132,7 +168,10 @@ export type RequestVote = Rec & {
   readonly lastOwned: number | null
 }
 
-/** For nobody: an owner gives the ticket away. (spec/ticket/ticket.mu:48) */
+/**
+ * A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
+ * (spec/ticket/ticket.mu:80)
+ */
 export type VoteFor = Rec & {
   readonly kind: 'VoteFor'
   readonly leader: NodeId | null
@@ -140,7 +179,10 @@ export type VoteFor = Rec & {
   readonly offer: Offer | null
 }
 
-/** `round` says which heartbeat is acknowledged. boothd has none, and says 0. (spec/ticket/ticket.mu:50) */
+/**
+ * The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
+ * (spec/ticket/ticket.mu:82)
+ */
 export type Heartbeat = Rec & {
   readonly kind: 'Heartbeat'
   readonly term: number
@@ -148,18 +190,18 @@ export type Heartbeat = Rec & {
   readonly round: number
 }
 
-/** spec/ticket/ticket.mu:51 */
+/** The owner announces the lease that a majority has acknowledged. (spec/ticket/ticket.mu:84) */
 export type Update = Rec & { readonly kind: 'Update'; readonly term: number; readonly validFor: number }
 
 /**
  * `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
- * (spec/ticket/ticket.mu:53)
+ * (spec/ticket/ticket.mu:86)
  */
 export type Revoke = Rec & { readonly kind: 'Revoke'; readonly term: number; readonly drained: boolean }
 
 /**
  * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
- * (spec/ticket/ticket.mu:55)
+ * (spec/ticket/ticket.mu:88)
  */
 export type Ack = Rec & {
   readonly kind: 'Ack'
@@ -171,7 +213,7 @@ export type Ack = Rec & {
   readonly offer: Offer | null
 }
 
-/** spec/ticket/ticket.mu:56 */
+/** spec/ticket/ticket.mu:89 */
 export type Rejected = Rec & {
   readonly kind: 'Rejected'
   readonly result: Refusal
@@ -180,42 +222,48 @@ export type Rejected = Rec & {
   readonly validFor: number
 }
 
-/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket/ticket.mu:58) */
+/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket/ticket.mu:91) */
 export type Forward = Rec & { readonly kind: 'Forward'; readonly command: Command; readonly term: number }
 
-/** spec/ticket/ticket.mu:59 */
+/** spec/ticket/ticket.mu:92 */
 export type Forwarded = Rec & { readonly kind: 'Forwarded'; readonly command: Command; readonly progress: Progress }
 
-/** `immediate`: although a site that does not answer may own it. (spec/ticket/ticket.mu:62) */
+/**
+ * An operator grants the ticket to this site. `immediate`: do not wait for an unreachable site that may own it.
+ * (spec/ticket/ticket.mu:95)
+ */
 export type GrantTicket = Rec & { readonly kind: 'GrantTicket'; readonly immediate: boolean }
 
-/** spec/ticket/ticket.mu:63 */
+/** spec/ticket/ticket.mu:96 */
 export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
 
-/** Stop the resources, and let another site take over. (spec/ticket/ticket.mu:65) */
+/** Stop the resources, and let another site take over. (spec/ticket/ticket.mu:98) */
 export type ReleaseTicket = Rec & { readonly kind: 'ReleaseTicket' }
 
-/** spec/ticket/ticket.mu:66 */
+/** spec/ticket/ticket.mu:99 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
 
-/** spec/ticket/ticket.mu:67 */
+/** spec/ticket/ticket.mu:100 */
 export type Declined = Rec & { readonly kind: 'Declined'; readonly obstacle: Obstacle }
 
-/** The end of a revoke and of a release, also at a member that forwarded it. (spec/ticket/ticket.mu:69) */
+/**
+ * A revoke has completed. This signal and `HandedOver`, which ends a release, are also emitted at a member that forwarded the command.
+ * (spec/ticket/ticket.mu:102)
+ */
 export type RevokeCompleted = Rec & { readonly kind: 'RevokeCompleted' }
 
-/** spec/ticket/ticket.mu:70 */
+/** spec/ticket/ticket.mu:103 */
 export type HandedOver = Rec & { readonly kind: 'HandedOver' }
 
-/** The member is asked to exit, and does so after `MayExit`. (spec/ticket/ticket.mu:72) */
+/** The member is asked to exit, and does so after `MayExit`. (spec/ticket/ticket.mu:105) */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/ticket/ticket.mu:73 */
+/** spec/ticket/ticket.mu:106 */
 export type MayExit = Rec & { readonly kind: 'MayExit' }
 
 /**
- * Into the CIB of this site: whether it may run what depends on the ticket. `awaited`: `SiteReported` is to follow this revocation.
- * (spec/ticket/ticket.mu:75)
+ * Grants or revokes the ticket in the CIB of this site. `awaited`: `SiteReported` must follow this revocation.
+ * (spec/ticket/ticket.mu:108)
  */
 export type WriteTicket = Rec & {
   readonly kind: 'WriteTicket'
@@ -228,29 +276,29 @@ export type WriteTicket = Rec & {
 
 /**
  * To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
- * (spec/ticket/ticket.mu:77)
+ * (spec/ticket/ticket.mu:110)
  */
 export type DrainTicket = Rec & { readonly kind: 'DrainTicket'; readonly term: number; readonly validFor: number }
 
-/** The answer to the latest revocation or `DrainTicket`. (spec/ticket/ticket.mu:79) */
+/** The answer to the latest revocation or `DrainTicket`. (spec/ticket/ticket.mu:112) */
 export type SiteReported = Rec & { readonly kind: 'SiteReported'; readonly status: SiteStatus }
 
 /**
- * Every node of the site has been shut down for as long as a lease lasts, and nothing is active there.
- * (spec/ticket/ticket.mu:81)
+ * Every node of the site has been shut down for the length of a lease, and no resource is active there.
+ * (spec/ticket/ticket.mu:114)
  */
 export type SiteUnavailable = Rec & { readonly kind: 'SiteUnavailable' }
 
 /**
- * At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
- * (spec/ticket/ticket.mu:83)
+ * At the member's start, the ticket is already granted in the CIB: by boothd, or by a member with another state folder.
+ * (spec/ticket/ticket.mu:116)
  */
 export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
 
 /**
- * To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
- * `inUse`: the ticket had an owner, or was waiting for one. No other member may remember that.
- * (spec/ticket/ticket.mu:86)
+ * Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
+ * the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
+ * (spec/ticket/ticket.mu:119)
  */
 export type Resume = Rec & {
   readonly kind: 'Resume'
@@ -261,12 +309,13 @@ export type Resume = Rec & {
   readonly inUse: boolean
 }
 
-/** spec/ticket/ticket.mu:87 */
+/** spec/ticket/ticket.mu:120 */
 export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
 
 /**
- * From `Candidacy`. Not `willing`: an owner releases the ticket. Not `principal`: another partition may act for this site.
- * `obstacle` is for operators. (spec/ticket/ticket.mu:91)
+ * From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is
+ * not `principal`, another partition may act for this site. `obstacle` is shown to operators.
+ * (spec/ticket/ticket.mu:124)
  */
 export type Standing = Rec & {
   readonly kind: 'Standing'
@@ -277,12 +326,15 @@ export type Standing = Rec & {
   readonly obstacle: Obstacle | null
 }
 
-/** To `Candidacy`, before an election; `byOperator` for a grant. (spec/ticket/ticket.mu:93) */
+/**
+ * Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant.
+ * (spec/ticket/ticket.mu:126)
+ */
 export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
 
 /**
- * `available`: the cluster of this site answers and could run resources, whatever else stands in the way.
- * (spec/ticket/ticket.mu:95)
+ * The answer of `Candidacy`. `available`: the cluster of this site answers and could run resources, regardless of other obstacles.
+ * (spec/ticket/ticket.mu:128)
  */
 export type Consulted = Rec & {
   readonly kind: 'Consulted'
@@ -290,10 +342,13 @@ export type Consulted = Rec & {
   readonly available: boolean
 }
 
-/** spec/ticket/ticket.mu:96 */
+/**
+ * The owner is renewing its lease, so `Candidacy` runs the `before-acquire-handler`.
+ * (spec/ticket/ticket.mu:130)
+ */
 export type Renewing = Rec & { readonly kind: 'Renewing' }
 
-/** To `Forwarder`. (spec/ticket/ticket.mu:98) */
+/** Asks `Forwarder` to deliver a command to the owner, which is one of `owners`. (spec/ticket/ticket.mu:132) */
 export type Delegate = Rec & {
   readonly kind: 'Delegate'
   readonly command: Command
@@ -674,21 +729,24 @@ const MayExit$ = maker<MayExit>('kind')
 const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'LeftRunning'])
 
 /**
- * Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
- * the last it saw, and so believes a captured one after a restart. (spec/ticket/ticket.mu:102)
+ * Whether an authenticated datagram is recent enough. All values are in seconds. boothd also accepts an old datagram that is newer
+ * than the last one it saw, so it accepts a replayed one after a restart. (spec/ticket/ticket.mu:136)
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '102:62'), int(now - sent, '102:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '136:62'), int(now - sent, '136:74')) <= maxtimeskew
 }
 
-/** How often an owner renews its lease: half way, unless that is said. (spec/ticket/ticket.mu:105) */
-export function renewalOf(said: number, expire: number): number {
-  return said > 0 ? said : div(expire, 2, '105:88')
+/** The renewal interval: the configured one, or else half of the lease. (spec/ticket/ticket.mu:139) */
+export function renewalOf(configured: number, expire: number): number {
+  return configured > 0 ? configured : div(expire, 2, '139:106')
 }
 
-/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket/ticket.mu:108) */
+/**
+ * boothd starts only if all retries to reach a member end before the next renewal.
+ * (spec/ticket/ticket.mu:142)
+ */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '108:84'), '108:73') < renewal
+  return int(timeout * int(retries + 1, '142:84'), '142:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -702,19 +760,21 @@ export interface TicketConfig {
   readonly retries: number
   readonly acquireAfter: number
   readonly keeps: Keeping
-  /** For `Registry`: no clock is off by more than one part in so many. */
+  /** For `Registry`: the rate of each clock is accurate to one part in `drift`. */
   readonly drift: number
-  /** For `Registry`: after so many heartbeats their numbers come again. */
+  /** For `Registry`: heartbeat numbers wrap around at this value. */
   readonly rounds: number
-  /** For `Registry`: the least time until a site asks again for a ticket whose lease was about to end. */
+  /** For `Registry`: the minimum delay before a site asks again for a ticket whose lease was about to end. */
   readonly recheck: number
   /** Whether a cluster answers with `SiteReported`. */
   readonly reports: boolean
   /** Whether the stack has `Candidacy` and `Forwarder`. */
   readonly assisted: boolean
+  /** Whether the member runs as a resource of its site's cluster; see `ticket/floating`. */
   readonly floating: boolean
   /**
-   * For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons always do; models of safety leave it out.
+   * For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons set this; safety models do
+   * not.
    */
   readonly inquires: boolean
   /** The position of each site in booth.conf. Without it, the lower id wins a tie. */
@@ -729,61 +789,64 @@ export interface TicketState {
   readonly phase: TicketPhase
   readonly leader: NodeId | null
   readonly term: number
-  /** An operator took it back: nobody is to take it over. */
+  /** An operator has revoked the ticket, so no site may take it over. */
   readonly revoked: boolean
   /**
    * The latest term that is known to have had an owner. With `revoked`, it is the term that the revoke ended. Failed elections raise
-   * `term` but not this, so it tells whether a revoke came before or after a grant.
+   * `term` but not this, so it determines whether a revoke came before or after a grant.
    */
   readonly lastOwned: number
-  /** What the CIB says. */
+  /** Whether the ticket is granted in the CIB of this site. */
   readonly granted: boolean
   /** Resources that depend on the ticket may be active at this site. */
   readonly active: boolean
-  /** A revoke waits for them to stop. */
+  /** A revoke is waiting for the resources to stop. */
   readonly revoking: boolean
-  /** For `Registry`: the owner lost the ticket, and an election is due, after a restart too. */
+  /** For `Registry`: the ticket has lost its owner, and an election is due, even after a restart. */
   readonly vacant: boolean
   /**
-   * For `Registry`: no lease that this member promised is missing here. A first start looks like a lost state folder.
+   * For `Registry`: the stored state covers every lease that this member has promised. A first start looks like a lost state folder.
    */
   readonly complete: boolean
-  /** The last term in which somebody owned it. */
+  /** The latest term that had an owner, or may have had one. The next election uses a later term. */
   readonly committed: number
   readonly votedFor: NodeId | null
   readonly reason: Reason
-  /** What was sent to all, and who answered. */
+  /** The outstanding request to all members. `acked` has the members that have acknowledged it. */
   readonly asked: Request | null
   readonly acked: SortedSet<NodeId>
   readonly retry: number
   readonly round: number
-  /** Those of `acked` whose acknowledgement is `blank`. */
+  /** The members of `acked` whose acknowledgement is `blank`. */
   readonly blanks: SortedSet<NodeId>
-  /** An operator vouches that no other site owns the ticket. */
+  /** An operator asserts, with `--immediate`, that no other site owns the ticket. */
   readonly forced: boolean
   /**
-   * `active` comes from before the start. The machine may have rebooted since, and then there is nothing left to protect.
+   * `active` dates from before the start. The machine may have rebooted since, and then no resource is left to protect.
    */
   readonly unverified: boolean
   /** A shutdown waits for the resources to stop. */
   readonly leaving: boolean
+  /** The member has emitted `MayExit`. */
   readonly retired: boolean
-  /** So does a release. */
+  /** A release waits for the resources to stop. */
   readonly releasing: boolean
-  /** As of the last `Standing`. */
+  /** This variable and the next three are copied from the latest `CandidacyChanged`. */
   readonly offer: Offer | null
   readonly value: number
   readonly willing: boolean
   readonly principal: boolean
-  /** A floating member has heard `Resume`. */
+  /** A floating member has received `Resume`. */
   readonly resumed: boolean
-  /** An election waits for `Consulted`. */
+  /** An election waits for `EligibilityChecked`. */
   readonly consulting: boolean
   /** The site that lost or released the ticket: an election does not wait for it. */
   readonly former: NodeId | null
-  /** How many elections this site has left to a better bidder since the ticket had an owner. */
+  /** The number of elections that this site has conceded to a higher bidder since the ticket last had an owner. */
   readonly deferred: number
-  /** For `Registry`: the last term in which this member voted for another site, or won, and for whom. */
+  /**
+   * For `Registry`: the last term in which this member voted for another site or won. `votedCandidate` is the site that it chose.
+   */
   readonly spent: number
   readonly spentOn: NodeId | null
   /** The term whose release is still being announced. */
@@ -795,9 +858,9 @@ export interface TicketState {
   readonly votes: SortedMap<NodeId, NodeId>
   /** A majority acknowledged a heartbeat. */
   readonly confirmed: boolean
-  /** The sites that would take the ticket, and in which round they last said so. */
+  /** The sites that would take the ticket, each with the round of its latest offer. */
   readonly takers: SortedMap<NodeId, number>
-  /** The sites that want it back, and since which round. */
+  /** The sites that ask for a fail-back, each with the round in which it began to ask. */
   readonly claims: SortedMap<NodeId, number>
   /**
    * For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
@@ -810,49 +873,50 @@ type TicketGiven = Given<TicketConfig>
 type TicketReading = Reading<TicketConfig, TicketState>
 type TicketWork = Work<TicketConfig, TicketState>
 
-/** The owner's lease, as this member knows it; the owner's own. */
+/** The end of the owner's lease, as far as this member knows. */
 const expires: Named = expires$({ kind: 'expires' })
 
-/** From then on a site takes the ticket for lost. */
+/** For `Booth`: runs after the lease has expired. When it fires, a follower treats the ticket as lost. */
 const lost: Named = lost$({ kind: 'lost' })
 
-/** The end of an election, the next try to reach somebody. */
+/** The election timeout, and the interval between retransmissions. */
 const again: Named = again$({ kind: 'again' })
 
-/** So that not all sites ask for votes at once. */
+/** A random delay before an election, so that the sites do not all ask for votes at once. */
 const delayTimer: Named = delay$({ kind: 'delay' })
 
 const renew: Named = renew$({ kind: 'renew' })
 
-/** Until then a site that does not answer may own the ticket. */
+/** Delays a grant while a site that does not answer may still own the ticket. */
 const commit: Named = commit$({ kind: 'commit' })
 
-/** Until then a site that gave the ticket back may still be stopping what ran there. */
+/** Delays a grant while the site at which the ticket was revoked may still be stopping its resources. */
 const stopping: Named = stopping$({ kind: 'stopping' })
 
-/** What the owner's lease comes to if the heartbeat is acknowledged. */
+/** The lease that the owner obtains if a majority acknowledges the current heartbeat. */
 const pledge: Named = pledge$({ kind: 'pledge' })
 
 /**
- * A former owner was part of its own majority: until then it supports no other site, unless its resources have stopped.
+ * A former owner was part of its own majority, so it supports no other site until this timer fires or its resources have stopped.
  */
 const hold: Named = hold$({ kind: 'hold' })
 
-/** By then resources that cannot be observed count as stopped. */
+/** When this timer fires, resources that cannot be observed count as stopped. */
 const grace: Named = grace$({ kind: 'grace' })
 
-/** By then every lease that was promised before the start is over. */
+/** When this timer fires, every lease that was promised before the start has ended. */
 const amnesia: Named = amnesia$({ kind: 'amnesia' })
 
 /** The end of a grant from before the start. */
 const inherited: Named = inherited$({ kind: 'inherited' })
 
-/** A site that has released the ticket lets the others go first. */
+/** While this timer runs, a site that has released the ticket leaves the election to the other sites. */
 const abstain: Named = abstain$({ kind: 'abstain' })
 
+/** The interval between announcements of a release. */
 const announce: Named = announce$({ kind: 'announce' })
 
-/** A fail-back that brought the ticket back here is not tried again until then. */
+/** While this timer runs, a fail-back after which the ticket returned to this site is not tried again. */
 const damping: Named = damping$({ kind: 'damping' })
 
 /** The next `AskStatus` of a site that knows of no owner. */
@@ -990,7 +1054,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .with('Follower', () => x => onAbstain(x))
       .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
       .exhaustive())
-    .with('damping', () => ignoring('it only measures the time'))
+    .with('damping', () => ignoring('the timer only measures time'))
     .with('announce', () => x => onAnnounce(x))
     .with('SiteReported', () => (x, { body }) => onSiteReported(x, body as SiteReported))
     .with('SiteUnavailable', () => x => onSiteUnavailable(x))
@@ -1000,22 +1064,22 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('inherited', () => x => onInherited(x))
     .with('AskStatus', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Init', 'Follower', 'Leader', () => (x, { from }) => onAskStatus(x, from))
-      .with('Candidate', () => ignoring('an election will tell'))
+      .with('Candidate', () => ignoring('an election is in progress'))
       .exhaustive())
     .with('MyIndex', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Init', 'Follower', () => (x, { body, from }) => onMyIndex(x, body as MyIndex, from))
-      .with('Candidate', 'Leader', () => ignoring('it comes too late'))
+      .with('Candidate', 'Leader', () => ignoring('this member is a candidate or the owner'))
       .exhaustive())
     .with('inquiry', () => x => onInquiry(x))
     .with('expires', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Follower', () => x => onExpiresInFollower(x))
       .with('Leader', () => x => onExpiresInLeader(x))
-      .with('Init', 'Candidate', () => ignoring('nobody owns it'))
+      .with('Init', 'Candidate', () => ignoring('no lease is running'))
       .exhaustive())
     .with('lost', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Follower', () => x => onLost(x))
-      .with('Init', 'Candidate', () => ignoring('nobody owns it'))
-      .with('Leader', () => ignoring('it is ours'))
+      .with('Init', 'Candidate', () => ignoring('no lease is running'))
+      .with('Leader', () => ignoring('this site is the owner'))
       .exhaustive())
     .with('delay', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Follower', () => x => onDelay(x))
@@ -1037,30 +1101,30 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('Rejected', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Candidate', () => (x, { body, from }) => onRejectedInCandidate(x, body as Rejected, from))
       .with('Leader', () => (x, { body }) => onRejectedInLeader(x, body as Rejected))
-      .with('Init', 'Follower', () => ignoring('nothing was asked'))
+      .with('Init', 'Follower', () => ignoring('this member has no request outstanding'))
       .exhaustive())
     .with('renew', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Leader', () => x => onRenew(x))
-      .with('Init', 'Follower', 'Candidate', () => ignoring('it is not ours'))
+      .with('Init', 'Follower', 'Candidate', () => ignoring('this member is not the owner'))
       .exhaustive())
     .with('Ack', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Init', 'Leader', () => (x, { body, from }) => onAck(x, body as Ack, from))
-      .with('Follower', 'Candidate', () => ignoring('it is not ours'))
+      .with('Follower', 'Candidate', () => ignoring('this member is not the owner'))
       .exhaustive())
     .with('commit', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Leader', () => x => onCommit(x))
-      .with('Init', 'Follower', 'Candidate', () => ignoring('it is not ours'))
+      .with('Init', 'Follower', 'Candidate', () => ignoring('this member is not the owner'))
       .exhaustive())
     .with('stopping', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Leader', () => x => onStopping(x))
-      .with('Init', 'Follower', 'Candidate', () => ignoring('it is not ours'))
+      .with('Init', 'Follower', 'Candidate', () => ignoring('this member is not the owner'))
       .exhaustive())
     .with('pledge', () => ignoring('the lease ends by itself'))
     .with('Heartbeat', () => (x, { body, from }) => onHeartbeat(x, body as Heartbeat, from))
     .with('Update', () => (x, { body, from }) => onUpdate(x, body as Update, from))
     .with('Revoke', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Init', 'Follower', () => (x, { body, from }) => onRevoke(x, body as Revoke, from))
-      .with('Candidate', 'Leader', () => ignoring('it is not granted there'))
+      .with('Candidate', 'Leader', () => ignoring('this member is a candidate or the owner'))
       .exhaustive())
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
     .with('RevokeTicket', () => x => onRevokeTicket(x))
@@ -1070,43 +1134,46 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/ticket.mu:268 */
+/** spec/ticket/ticket.mu:309 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(157, config.volatile || config.floating)) {
     forget(x)
   }
-  if (!x.asked(158, !config.floating)) return x.refuse(158) // it waits for what the cluster knows
+  if (!x.asked(158, !config.floating)) return x.refuse(158) // a floating member waits for the state in its cluster
   if (x.asked(159, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
     state.committed = x.wrote(160, state.term)
   }
-  if (x.asked(161, strict(x) && state.leader === self)) {
+  if (x.asked(161, tracksVacancy(x) && state.leader === self)) {
     state.vacant = x.wrote(162, true)
   }
   if (x.asked(163, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '243:19'), '273:20'))
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '280:19'), '314:20'))
   }
   if (x.asked(164, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(165, true)
   }
-  state.unverified = x.wrote(166, strict(x) && state.active && config.assisted)
-  if (x.asked(167, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '276:30'))
+  state.unverified = x.wrote(166, waitsForStop(x) && state.active && config.assisted)
+  if (x.asked(167, withholdsVoteWhileActive(x) && state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '276:16'), '317:48'))
   }
-  if (x.asked(168, state.granted && !strict(x))) {
+  if (x.asked(168, state.granted && !revokesOldGrant(x))) {
     x.arm(inherited, config.expire)
   } else if (x.asked(169, state.active)) {
     write(x, false)
   }
-  if (x.asked(170, strict(x) && state.revoked)) {
+  if (x.asked(170, waitsAfterRevoke(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
   if (x.asked(171, state.leader !== null && state.leader !== self)) {
     x.become(172, 'Follower')
-    if (x.asked(173, strict(x))) {
+    if (x.asked(173, guardsPromisedTerm(x))) {
       state.pledged = x.wrote(174, state.term)
     }
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '284:40') : config.expire, '284:7'))
+    x.arm(
+      expires,
+      delay(promiseCoversStop(x) ? int(config.expire + config.acquireAfter, '325:51') : config.expire, '325:7'),
+    )
   } else {
     x.arm(again, config.timeout)
     inquireLater(x)
@@ -1114,19 +1181,19 @@ function onStart(x: TicketWork): void {
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket/ticket.mu:304 */
+/** spec/ticket/ticket.mu:345 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(175, true)
 }
 
-/** spec/ticket/ticket.mu:308 */
+/** spec/ticket/ticket.mu:347 */
 function onResume(
   x: TicketWork,
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(176, config.floating && !state.resumed)) return x.refuse(176) // it has its own state
+  if (!x.asked(176, config.floating && !state.resumed)) return x.refuse(176) // the member has its own state
   state.resumed = x.wrote(177, true)
   state.revoked = x.wrote(178, wasRevoked)
   state.revoking = x.wrote(179, wasRevoking)
@@ -1147,24 +1214,27 @@ function onResume(
     recover(x)
     state.granted = x.wrote(189, true)
     state.vacant = x.wrote(190, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '327:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '366:7'))
     elect(x, 'Reacquire')
   } else {
     write(x, false)
   }
 }
 
-/** spec/ticket/ticket.mu:356 */
-function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
+/** spec/ticket/ticket.mu:394 */
+function onStanding(
+  x: TicketWork,
+  { offer: newOffer, value: bid, willing: isWilling, principal: actsForSite }: Standing,
+): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(191, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(191, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(192, now)
+  state.offer = x.wrote(192, newOffer)
   state.value = x.wrote(193, bid)
-  state.willing = x.wrote(194, wants)
-  state.principal = x.wrote(195, acts)
+  state.willing = x.wrote(194, isWilling)
+  state.principal = x.wrote(195, actsForSite)
   if (x.asked(196, isSilent(x) && !wasSilent)) {
     fallSilent(x)
   } else if (x.asked(197, wasSilent && !isSilent(x))) {
@@ -1173,35 +1243,38 @@ function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, pri
   if (x.asked(198, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
-  // it asks for nothing
-  if (!x.asked(199, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(199)
+  // this site has no reason to start an election
+  if (!x.asked(
+    199,
+    newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
+  )) return x.refuse(199)
   state.vacant = x.wrote(200, true)
   if (x.asked(201, state.phase === 'Init' && !has(state.armed, again))) {
     x.arm(again, config.timeout)
   }
   if (x.asked(202, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '372:68', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '410:68', 0))
   }
 }
 
-/** spec/ticket/ticket.mu:393 */
+/** spec/ticket/ticket.mu:432 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(203, state.leader === null && !has(state.armed, again))) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '394:46', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '433:46', 0))
   }
 }
 
-/** spec/ticket/ticket.mu:399 */
+/** spec/ticket/ticket.mu:438 */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
-  // the lease will expire for whoever has not heard
+  // the lease will expire at the members that missed the release
   if (!x.asked(204, state.retry < config.retries)) return x.refuse(204)
-  state.retry = x.wrote(205, int(state.retry + 1, '401:14'))
+  state.retry = x.wrote(205, int(state.retry + 1, '440:14'))
   announceRelease(x)
 }
 
-/** spec/ticket/ticket.mu:431 */
+/** spec/ticket/ticket.mu:470 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
@@ -1221,20 +1294,21 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket/ticket.mu:442 */
+/** spec/ticket/ticket.mu:481 */
 function onSiteUnavailable(x: TicketWork): void {
-  if (!x.asked(210, strict(x) && mayRelease(x))) return x.refuse(210) // no other site would take it
+  // the ticket cannot be released to another site
+  if (!x.asked(210, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(210)
   release(x)
 }
 
-/** spec/ticket/ticket.mu:446 */
+/** spec/ticket/ticket.mu:485 */
 function onGrace(x: TicketWork): void {
   const { state } = x
   state.active = x.wrote(211, false)
   handOver(x)
 }
 
-/** spec/ticket/ticket.mu:450 */
+/** spec/ticket/ticket.mu:489 */
 function onHold(x: TicketWork): void {
   const { state } = x
   if (x.asked(212, state.phase !== 'Leader')) {
@@ -1242,7 +1316,7 @@ function onHold(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:454 */
+/** spec/ticket/ticket.mu:493 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
   if (x.asked(213, state.phase === 'Init' && state.leader === null && !state.revoked)) {
@@ -1252,22 +1326,22 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
     state.lastOwned = x.wrote(217, Math.max(state.lastOwned, theirs))
     x.arm(again, config.timeout)
   }
-  if (!x.asked(218, state.phase !== 'Leader')) return x.refuse(218) // the next renewal replaces it
+  if (!x.asked(218, state.phase !== 'Leader')) return x.refuse(218) // the next renewal replaces the grant
   state.active = x.wrote(219, true)
-  if (x.asked(220, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (x.asked(220, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     write(x, false)
   } else {
     state.granted = x.wrote(221, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '468:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '507:7'))
   }
 }
 
-/** spec/ticket/ticket.mu:471 */
+/** spec/ticket/ticket.mu:510 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket/ticket.mu:475 */
+/** spec/ticket/ticket.mu:512 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(222, !isSilent(x))) return x.refuse(222) // another partition may act for this site
@@ -1276,7 +1350,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket/ticket.mu:480:17', expires),
+      validFor: x.left('spec/ticket/ticket.mu:517:17', expires),
       vacant: state.vacant && state.leader === null && state.committed >= 0,
       lastOwned: config.inquires && state.vacant && state.leader === null && state.lastOwned >= 0
         ? state.lastOwned
@@ -1286,7 +1360,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   )
   if (x.asked(
     223,
-    strict(x) &&
+    pollsOffers(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
       state.asked !== 'OfHeartbeat' &&
@@ -1296,37 +1370,37 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket/ticket.mu:491 */
+/** spec/ticket/ticket.mu:528 */
 function onMyIndex(
   x: TicketWork,
-  { leader: owner, term: theirs, validFor, vacant: free2, lastOwned: theirOwned }: MyIndex,
+  { leader: owner, term: theirs, validFor, vacant: isVacant, lastOwned: theirOwned }: MyIndex,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
   if (!x.asked(224, !isSilent(x))) return x.refuse(224) // another partition may act for this site
-  if (x.asked(225, strict(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(225, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
   if (x.asked(
     226,
-    strict(x) && (free2 || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
+    tracksVacancy(x) && (isVacant || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
     state.vacant = x.wrote(227, true)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(228, validFor > 0 && !isOver(x, theirs))) return x.refuse(228) // it knows nothing of an owner
-  if (!x.asked(229, !has(state.armed, expires))) return x.refuse(229) // there is a lease here
+  if (!x.asked(228, validFor > 0 && !isOver(x, theirs))) return x.refuse(228) // the peer knows of no current owner
+  if (!x.asked(229, !has(state.armed, expires))) return x.refuse(229) // this member already knows of a lease
   matched: {
     if (owner === null) {
-      x.ignore('nobody owns it')
+      x.ignore('the ticket has no owner')
       break matched
     }
     if (owner !== null) {
       if (x.asked(230, owner === self)) {
-        x.ignore('it is about an earlier life of ours')
+        x.ignore('the lease is that of an earlier incarnation of this member')
         break matched
       }
     }
@@ -1334,55 +1408,55 @@ function onMyIndex(
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('507:5')
+    unmatched('544:5')
   }
 }
 
 /**
- * An arbitrator starts no election, and so would never tell a site that was cut off.
- * (spec/ticket/ticket.mu:522)
+ * An arbitrator starts no election, so a site that was cut off would never learn of a grant from it without asking.
+ * (spec/ticket/ticket.mu:559)
  */
 function onInquiry(x: TicketWork): void {
   const { config } = x
-  // it knows that the ticket is in use, or does not act for its site
+  // the ticket is known to be in use, or this member does not act for its site
   if (!x.asked(231, isIdle(x) && !isSilent(x))) return x.refuse(231)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-  x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '525:5'))
+  x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '290:37'), '290:19'), '562:5'))
 }
 
-/** spec/ticket/ticket.mu:578 */
+/** spec/ticket/ticket.mu:614 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(232, strict(x) || config.acquireAfter === 0)) {
+  if (x.asked(232, promiseCoversStop(x) || config.acquireAfter === 0)) {
     lose(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket/ticket.mu:581 */
+/** spec/ticket/ticket.mu:617 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket/ticket.mu:582 */
+/** spec/ticket/ticket.mu:618 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(233, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket/ticket.mu:583:47', hold), config.acquireAfter), '583:30'))
+  if (x.asked(233, withholdsVoteWhileActive(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket/ticket.mu:619:65', hold), config.acquireAfter), '619:48'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket/ticket.mu:603 */
+/** spec/ticket/ticket.mu:641 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
 /**
- * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It lets the lease
- * expire, as if it had stayed down. (spec/ticket/ticket.mu:625)
+ * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It therefore lets the
+ * lease expire, as if it had stayed down. (spec/ticket/ticket.mu:664)
  */
 function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   const { config, self, state } = x
@@ -1406,7 +1480,7 @@ function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
         x.cancel(commit)
         state.reason = x.wrote(239, 'TicketLost')
       }
-      if (x.asked(240, strict(x) && state.phase === 'Init' && state.leader === self)) {
+      if (x.asked(240, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
         state.leader = x.wrote(241, null)
       }
       if (x.asked(242, state.vacant || state.phase === 'Follower' && !state.revoked)) {
@@ -1414,11 +1488,11 @@ function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
       }
       break matched
     }
-    unmatched('628:5')
+    unmatched('667:5')
   }
 }
 
-/** spec/ticket/ticket.mu:666 */
+/** spec/ticket/ticket.mu:705 */
 function onRequestVote(
   x: TicketWork,
   { term: theirs, reason: why, lastOwned: theirOwned }: RequestVote,
@@ -1427,55 +1501,59 @@ function onRequestVote(
   const { self, state } = x
   if (!x.asked(243, !isSilent(x))) return x.refuse(243) // another partition may act for this site
   const owned = has(state.armed, expires) && state.leader !== peer
-  const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
+  const givenAway = why === 'StepDown' && state.leader !== self && !honoursRunningLease(x)
   if (x.asked(244, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
-    : why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
+    : why === 'TicketLost' || ordersByLastOwned(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
   if (x.asked(245, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
         result: 'YouOutdated',
         leader: null,
-        term: strict(x) ? state.lastOwned : state.term,
+        term: ordersByLastOwned(x) ? state.lastOwned : state.term,
         validFor: 0,
       }),
       peer,
     )
   } else if (x.asked(246, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(247, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
+  } else if (x.asked(
+    247,
+    theirs < state.term || guardsPromisedTerm(x) && has(state.armed, expires) && theirs <= state.pledged,
+  )) {
     reject(x, 'TermOutdated', peer)
   } else if (x.asked(248, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket/ticket.mu:727 */
+/** spec/ticket/ticket.mu:766 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(249, choice !== null && theirs === state.term)) return x.refuse(249) // it is not about this election
+  // the vote is not for this election
+  if (!x.asked(249, choice !== null && theirs === state.term)) return x.refuse(249)
   state.votes = x.wrote(250, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x)
   if (x.asked(251, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(252, int(state.deferred + 1, '733:19'))
+    state.deferred = x.wrote(252, int(state.deferred + 1, '772:19'))
     state.votedFor = x.wrote(253, null)
     state.committed = x.wrote(254, state.term)
     x.become(255, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '737:21'), '737:7'))
-  } else if (x.asked(256, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '738:48') > size(members(x)))) {
+    x.arm(again, delay(int(3 * config.timeout, '776:21'), '776:7'))
+  } else if (x.asked(256, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '777:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket/ticket.mu:746 */
+/** spec/ticket/ticket.mu:785 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
@@ -1486,22 +1564,25 @@ function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: Vo
   lose(x, 'StepDown')
 }
 
-/** spec/ticket/ticket.mu:754 */
+/** spec/ticket/ticket.mu:794 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(258, int(2 * mine(x), '755:8') > size(members(x)))) {
+  if (x.asked(258, int(2 * mine(x), '795:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(259, int(2 * mine(x), '759:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+    if (x.asked(
+      259,
+      int(2 * mine(x), '799:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
+    )) {
       state.committed = x.wrote(260, state.term)
     }
     x.become(261, 'Follower')
     state.votedFor = x.wrote(262, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '762:7', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '802:7', 0))
   }
 }
 
-/** spec/ticket/ticket.mu:766 */
+/** spec/ticket/ticket.mu:806 */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1510,40 +1591,40 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(263, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
-        x.ignore('it answers an earlier request')
+      if (x.asked(263, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
+        x.ignore('the rejection answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(264, strict(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
-        x.ignore('it was granted again since')
+      if (x.asked(264, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+        x.ignore('the ticket was granted again after that revoke')
         break matched
       }
     }
     if (owner !== null) {
       if (x.asked(265, owner === self)) {
-        // it takes us for the owner, and will see
-        if (!x.asked(266, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(266)
+        // the peer names this site as the owner
+        if (!x.asked(266, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(266)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(267, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
-        x.ignore('it has not heard of the release yet')
+      if (x.asked(267, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
+        x.ignore('the peer has not yet received the release')
         break matched
       }
     }
     if (owner !== null) {
       if (x.asked(268, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
-        x.ignore('it has missed the revoke')
+        x.ignore('the peer has missed the revoke')
         break matched
       }
     }
     if (owner !== null) {
-      follow(x, owner, theirs, Math.max(validFor, strict(x) ? config.recheck : config.timeout), peer)
+      follow(x, owner, theirs, Math.max(validFor, rechecksSoon(x) ? config.recheck : config.timeout), peer)
       break matched
     }
     if (owner === null) {
@@ -1563,32 +1644,32 @@ function onRejectedInCandidate(
         x.become(274, 'Follower')
         state.votedFor = x.wrote(275, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '793:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '833:9', 0))
       }
       break matched
     }
-    unmatched('767:5')
+    unmatched('807:5')
   }
 }
 
 /**
- * The peer drops the heartbeats of this term, since its own elections or a restart have taken it further. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket/ticket.mu:799)
+ * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
+ * the only lease, so it can continue in a later term without an election. (spec/ticket/ticket.mu:839)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
-  // it answers an earlier request
+  // the rejection answers an earlier request
   if (!x.asked(
     276,
-    strict(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
+    catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
   )) return x.refuse(276)
-  if (!x.asked(277, x.left('spec/ticket/ticket.mu:801:10', expires) > 0)) return x.refuse(277) // the lease is over
-  skipTo(x, int(theirs + 1, '802:12'))
+  if (!x.asked(277, x.left('spec/ticket/ticket.mu:841:10', expires) > 0)) return x.refuse(277) // the lease is over
+  skipTo(x, int(theirs + 1, '842:12'))
   state.lastOwned = x.wrote(278, state.term)
   beat(x)
 }
 
-/** spec/ticket/ticket.mu:857 */
+/** spec/ticket/ticket.mu:896 */
 function onRenew(x: TicketWork): void {
   const { config } = x
   if (x.asked(279, config.assisted)) {
@@ -1597,7 +1678,7 @@ function onRenew(x: TicketWork): void {
   beat(x)
 }
 
-/** spec/ticket/ticket.mu:863 */
+/** spec/ticket/ticket.mu:902 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1610,23 +1691,23 @@ function onAck(
   )) {
     weigh(x, rival, peer)
   }
-  // nobody waits for it
+  // no such acknowledgement is awaited
   if (!x.asked(
     281,
     state.asked === request &&
-      (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
+      (theirs === state.term || ordersByLastOwned(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
   )) return x.refuse(281)
-  // it is for another heartbeat
+  // the acknowledgement is for another heartbeat
   if (!x.asked(282, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(282)
   // the lease is over
   if (!x.asked(
     283,
     request !== 'OfHeartbeat' ||
-      !strict(x) ||
-      x.left('spec/ticket/ticket.mu:871:52', pledge) > 0 && x.left('spec/ticket/ticket.mu:871:74', expires) > 0,
+      !timesLeaseFromHeartbeat(x) ||
+      x.left('spec/ticket/ticket.mu:910:69', pledge) > 0 && x.left('spec/ticket/ticket.mu:910:91', expires) > 0,
   )) return x.refuse(283)
   state.acked = x.wrote(284, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(285, blank && strict(x) && !state.confirmed)) {
+  if (x.asked(285, blank && discountsBlankMembers(x) && !state.confirmed)) {
     state.blanks = x.wrote(286, union(state.blanks, setOf<NodeId>([peer])))
   }
   state.unanswered = x.wrote(287, without(state.unanswered, setOf<NodeId>([peer])))
@@ -1654,26 +1735,26 @@ function onAck(
   }
 }
 
-/** spec/ticket/ticket.mu:930 */
+/** spec/ticket/ticket.mu:971 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/ticket.mu:932 */
+/** spec/ticket/ticket.mu:973 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/ticket.mu:938 */
+/** spec/ticket/ticket.mu:977 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
   if (!x.asked(297, !isSilent(x))) return x.refuse(297) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
   if (x.asked(298, isOver(x, theirs))) {
-    if (x.asked(299, strict(x))) {
+    if (x.asked(299, catchesUpOnTerm(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(300, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(300, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
   } else if (x.asked(301, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
@@ -1683,11 +1764,11 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket/ticket.mu:953 */
+/** spec/ticket/ticket.mu:992 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(302, !isSilent(x))) return x.refuse(302) // another partition may act for this site
-  if (!x.asked(303, !isOver(x, theirs))) return x.refuse(303) // its term is over
+  if (!x.asked(303, !isOver(x, theirs))) return x.refuse(303) // the term of the update is over
   if (x.asked(304, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
@@ -1696,7 +1777,10 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket/ticket.mu:962:46', amnesia) - config.acquireAfter, '962:46'))
+        ? Math.max(
+            config.expire,
+            int(x.left('spec/ticket/ticket.mu:1001:46', amnesia) - config.acquireAfter, '1001:46'),
+          )
         : validFor,
       peer,
     )
@@ -1706,35 +1790,35 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket/ticket.mu:976 */
+/** spec/ticket/ticket.mu:1015 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(305, !isSilent(x))) return x.refuse(305) // another partition may act for this site
-  const unowned = strict(x) && state.leader === null && theirs >= state.lastOwned
-  // it is not granted there
+  const unowned = ordersByLastOwned(x) && state.leader === null && theirs >= state.lastOwned
+  // the sender is not the owner
   if (!x.asked(306, state.revoked || state.leader === peer || unowned)) return x.refuse(306)
-  // it was granted again since
+  // the ticket was granted again after that revoke
   if (!x.asked(
     307,
-    state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
+    state.revoked || !guardsPromisedTerm(x) || unowned || theirs >= Math.max(state.term, state.pledged),
   )) return x.refuse(307)
   if (x.asked(308, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(309, strict(x) && !drained)) {
+    if (x.asked(309, waitsAfterRevoke(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
     if (x.asked(310, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(311, strict(x))) {
+  if (x.asked(311, ordersByLastOwned(x))) {
     skipTo(x, theirs)
     state.lastOwned = x.wrote(312, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket/ticket.mu:1007 */
+/** spec/ticket/ticket.mu:1044 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(313, state.leader === self)) {
@@ -1749,18 +1833,18 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:1020 */
+/** spec/ticket/ticket.mu:1057 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket/ticket.mu:1021 */
+/** spec/ticket/ticket.mu:1058 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket/ticket.mu:1038 */
+/** spec/ticket/ticket.mu:1073 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
   if (x.asked(316, !isSite(x))) {
@@ -1771,12 +1855,12 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(319, immediate && strict(x))
+    state.forced = x.wrote(319, immediate && discountsBlankMembers(x))
     if (x.asked(320, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '233:18'), '1052:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '270:18'), '1087:9'))
     }
     if (x.asked(321, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
@@ -1784,7 +1868,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket/ticket.mu:1058 */
+/** spec/ticket/ticket.mu:1093 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
@@ -1823,7 +1907,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:1077 */
+/** spec/ticket/ticket.mu:1112 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1849,10 +1933,10 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket/ticket.mu:1095) */
+/** The sender repeats the command until it has completed. (spec/ticket/ticket.mu:1130) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(329, isSite(x) && !isSilent(x))) return x.refuse(329) // it owns nothing
+  if (!x.asked(329, isSite(x) && !isSilent(x))) return x.refuse(329) // this member cannot own the ticket
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
   if (x.asked(330, ours && command === 'ToRevoke')) {
@@ -1868,19 +1952,19 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket/ticket.mu:1108)
+ * (spec/ticket/ticket.mu:1143)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
   state.leaving = x.wrote(332, true)
-  if (x.asked(333, strict(x) && !config.floating && state.leader === self)) {
+  if (x.asked(333, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
   }
 }
 
-/** spec/ticket/ticket.mu:292 */
+/** spec/ticket/ticket.mu:333 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1895,8 +1979,8 @@ function forget(x: TicketWork): void {
 }
 
 /**
- * Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
- * (spec/ticket/ticket.mu:335)
+ * Joins the protocol as a blank member. Without fencing, the member of another partition may have promised leases until it noticed
+ * the split. A second `acquireAfter` covers that time. (spec/ticket/ticket.mu:375)
  */
 function speak(x: TicketWork): void {
   const { config, state } = x
@@ -1905,16 +1989,19 @@ function speak(x: TicketWork): void {
   if (x.asked(11, !state.revoked)) {
     state.committed = x.wrote(12, -1)
   }
-  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '339:37'), '339:21'), '339:5'))
+  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '379:37'), '379:21'), '379:5'))
   if (x.asked(13, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '340:17'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '276:16'), '380:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(again, config.timeout)
   inquireLater(x)
 }
 
-/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket/ticket.mu:347) */
+/**
+ * Leaves the protocol without notifying the other members, because the principal partition may continue with the same lease.
+ * (spec/ticket/ticket.mu:387)
+ */
 function fallSilent(x: TicketWork): void {
   x.become(14, 'Init')
   settle(x, null)
@@ -1922,49 +2009,49 @@ function fallSilent(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket/ticket.mu:375 */
+/** spec/ticket/ticket.mu:413 */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
 }
 
 /**
- * A site has to claim the ticket at two renewals, so that a short contact moves nothing.
- * (spec/ticket/ticket.mu:378)
+ * Records the offer of a site, and releases the ticket for a fail-back. The site must claim the ticket in two rounds, so that a
+ * brief contact does not move it. (spec/ticket/ticket.mu:417)
  */
-function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
+function weigh(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(15, config.assisted && has(config.sites, peer))) return // it cannot own the ticket
+  if (!x.asked(15, config.assisted && has(config.sites, peer))) return // bids are off, or the peer is not a site
   state.takers = x.wrote(
     16,
-    wouldTake(theirs)
+    wouldTake(peerOffer)
       ? merge(state.takers, mapOf<NodeId, number>([[peer, state.round]]))
       : dropKeys(state.takers, setOf<NodeId>([peer])),
   )
   state.claims = x.wrote(
     17,
-    reclaims(theirs, state.value)
+    reclaims(peerOffer, state.value)
       ? merge(mapOf<NodeId, number>([[peer, state.round]]), state.claims)
       : dropKeys(state.claims, setOf<NodeId>([peer])),
   )
-  // it stays here
+  // no fail-back is due
   if (!x.asked(
     18,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '250:19'), '383:5'))
+  x.arm(damping, delay(int(5 * config.expire, '288:19'), '422:5'))
   release(x)
 }
 
-/** spec/ticket/ticket.mu:387 */
+/** spec/ticket/ticket.mu:426 */
 function release(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(19, !state.releasing)) return // it is under way
+  if (!x.asked(19, !state.releasing)) return // a release is in progress
   state.releasing = x.wrote(20, true)
   drain(x)
 }
 
-/** spec/ticket/ticket.mu:404 */
+/** spec/ticket/ticket.mu:443 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   if (!x.asked(21, state.released !== null)) return // the ticket has an owner again
@@ -1977,21 +2064,21 @@ function announceRelease(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/ticket.mu:412 */
-function write(x: TicketWork, now: boolean): void {
+/** Grants or revokes the ticket in the CIB of this site. (spec/ticket/ticket.mu:450) */
+function write(x: TicketWork, grant: boolean): void {
   const { config, self, state } = x
   if (!x.asked(23, has(config.sites, self))) return // an arbitrator has no CIB
-  state.granted = x.wrote(24, now)
+  state.granted = x.wrote(24, grant)
   x.emit(WriteTicket$({
     kind: 'WriteTicket',
-    granted: now,
+    granted: grant,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket/ticket.mu:415:73', expires),
-    awaited: state.active && !now,
+    validFor: x.left('spec/ticket/ticket.mu:453:75', expires),
+    awaited: state.active && !grant,
   }))
   x.cancel(inherited)
-  if (x.asked(25, now)) {
+  if (x.asked(25, grant)) {
     state.active = x.wrote(26, true)
     state.unverified = x.wrote(27, false)
     x.cancel(grace)
@@ -2001,39 +2088,42 @@ function write(x: TicketWork, now: boolean): void {
   }
 }
 
-/** spec/ticket/ticket.mu:427 */
+/**
+ * The resources cannot be observed. A registry allows `acquireAfter` for their stop.
+ * (spec/ticket/ticket.mu:466)
+ */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(29, !strict(x))) {
+  if (x.asked(29, !waitsForStop(x))) {
     state.active = x.wrote(30, false)
   } else if (x.asked(31, state.active && !has(state.armed, grace))) {
     x.arm(grace, config.acquireAfter)
   }
 }
 
-/** spec/ticket/ticket.mu:518 */
+/** spec/ticket/ticket.mu:555 */
 function inquireLater(x: TicketWork): void {
   const { config } = x
-  if (x.asked(32, config.inquires && strict(x) && isSite(x))) {
-    x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '519:52'))
+  if (x.asked(32, config.inquires && learnsMissedGrants(x) && isSite(x))) {
+    x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '290:37'), '290:19'), '556:64'))
   }
 }
 
 /**
- * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
- * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket/ticket.mu:530)
+ * Accepts `owner` and its lease, as reported by `source`. In a registry the lease is never shortened, and includes the time that the
+ * owner needs to stop. The report of another follower already includes that time: if it were added again, two followers would
+ * prolong a dead owner's lease for ever. (spec/ticket/ticket.mu:568)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
-  const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket/ticket.mu:532:41', expires), int(validFor + margin, '532:56'))
+  const promised: number = promiseCoversStop(x)
+    ? Math.max(x.left('spec/ticket/ticket.mu:570:52', expires), int(validFor + margin, '570:67'))
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
   x.become(33, 'Follower')
   settle(x, owner)
-  if (x.asked(34, strict(x))) {
+  if (x.asked(34, guardsPromisedTerm(x))) {
     state.pledged = x.wrote(35, latest)
   }
   if (x.asked(36, source === owner)) {
@@ -2042,7 +2132,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   state.revoked = x.wrote(37, false)
   state.term = x.wrote(38, theirs)
   state.lastOwned = x.wrote(39, Math.max(state.lastOwned, theirs))
-  x.arm(expires, delay(promised, '541:5'))
+  x.arm(expires, delay(promised, '579:5'))
   if (x.asked(40, state.granted)) {
     write(x, false)
   }
@@ -2051,7 +2141,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket/ticket.mu:549) */
+/** Sets the owner, and ends any election, request, lease and release in progress. (spec/ticket/ticket.mu:587) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(42, owner)
@@ -2080,37 +2170,40 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(inquiry)
 }
 
-/** spec/ticket/ticket.mu:589 */
+/**
+ * The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
+ * (spec/ticket/ticket.mu:627)
+ */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
   state.committed = x.wrote(56, state.term)
   x.become(57, 'Follower')
   settle(x, null)
-  state.vacant = x.wrote(58, strict(x))
+  state.vacant = x.wrote(58, tracksVacancy(x))
   if (!x.asked(59, isSite(x))) return // an arbitrator only votes
   write(x, false)
   state.reason = x.wrote(60, why)
-  if (x.asked(61, strict(x) && last2 !== self)) {
+  if (x.asked(61, electsEarly(x) && last2 !== self)) {
     state.former = x.wrote(62, last2)
   }
   if (x.asked(63, state.former !== null && size(config.sites) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '600:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '638:76', 0))
   }
 }
 
 /**
- * A site that has to finish a revoke, or has the grant already, stands whatever it bids.
- * (spec/ticket/ticket.mu:607)
+ * Starts an election, after an eligibility check. A site that has to finish a revoke, or already has the grant, skips the check.
+ * (spec/ticket/ticket.mu:645)
  */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
-  if (!x.asked(64, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
+  if (!x.asked(64, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
   // the other sites go first
   if (!x.asked(65, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
-  if (x.asked(66, config.assisted && !state.revoking && !(strict(x) && state.granted))) {
+  if (x.asked(66, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
     if (!x.asked(67, why === 'Admin' || !state.consulting)) return // it has asked
     state.reason = x.wrote(68, why)
     state.consulting = x.wrote(69, true)
@@ -2120,14 +2213,17 @@ function elect(x: TicketWork, why: Reason): void {
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket/ticket.mu:645) */
+/**
+ * Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.
+ * (spec/ticket/ticket.mu:684)
+ */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   state.consulting = x.wrote(70, false)
   if (x.asked(71, state.committed >= state.term)) {
-    state.term = x.wrote(72, int(state.term + 1, '647:36'))
+    state.term = x.wrote(72, int(state.term + 1, '686:36'))
   }
-  state.term = x.wrote(73, Math.max(state.term, int(state.spent + 1, '648:23'), int(state.lastOwned + 1, '648:34')))
+  state.term = x.wrote(73, Math.max(state.term, int(state.spent + 1, '687:23'), int(state.lastOwned + 1, '687:34')))
   x.become(74, 'Candidate')
   state.leader = x.wrote(75, null)
   state.votedFor = x.wrote(76, self)
@@ -2136,22 +2232,30 @@ function campaign(x: TicketWork, why: Reason): void {
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
-    RequestVote$({ kind: 'RequestVote', term: state.term, reason: why, lastOwned: strict(x) ? state.lastOwned : null }),
+    RequestVote$({
+      kind: 'RequestVote',
+      term: state.term,
+      reason: why,
+      lastOwned: ordersByLastOwned(x) ? state.lastOwned : null,
+    }),
     others(x),
   )
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket/ticket.mu:661) */
+/**
+ * Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
+ * (spec/ticket/ticket.mu:700)
+ */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
   state.term = x.wrote(79, Math.max(state.term, theirs))
-  if (x.asked(80, strict(x))) {
+  if (x.asked(80, skipsContestedTerms(x))) {
     state.committed = x.wrote(81, state.term)
   }
 }
 
-/** This member has missed the first grant, or one that followed the revoke. (spec/ticket/ticket.mu:688) */
+/** This member has missed the first grant, or one that followed the revoke. (spec/ticket/ticket.mu:727) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
   state.revoked = x.wrote(82, false)
@@ -2162,7 +2266,7 @@ function learnOfGrant(x: TicketWork, owned: number): void {
   }
 }
 
-/** spec/ticket/ticket.mu:695 */
+/** spec/ticket/ticket.mu:734 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -2171,13 +2275,13 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket/ticket.mu:696:70', expires),
+      validFor: x.left('spec/ticket/ticket.mu:735:70', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket/ticket.mu:699 */
+/** spec/ticket/ticket.mu:738 */
 function spend(x: TicketWork, choice: NodeId): void {
   const { state } = x
   state.spent = x.wrote(87, state.term)
@@ -2185,8 +2289,8 @@ function spend(x: TicketWork, choice: NodeId): void {
 }
 
 /**
- * Once in each term. Who waits for an election of its own lets this one end first.
- * (spec/ticket/ticket.mu:705)
+ * Votes once in each term. A site that was waiting to start its own election lets this one end first.
+ * (spec/ticket/ticket.mu:744)
  */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
@@ -2195,8 +2299,8 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     state.term = x.wrote(90, theirs)
     state.votedFor = x.wrote(91, null)
   }
-  state.votedFor = x.wrote(92, strict(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(93, strict(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(92, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(93, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
     spend(x, peer)
   }
   if (x.asked(94, !has(state.armed, expires))) {
@@ -2213,9 +2317,9 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     }),
     peer,
   )
-  // nothing else was under way
+  // this member has no election of its own to postpone
   if (!x.asked(96, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(97, !has(state.armed, expires))) return // its owner asks for it again
+  if (!x.asked(97, !has(state.armed, expires))) return // the owner is reacquiring the ticket
   x.become(98, 'Follower')
   x.cancel(delayTimer)
   if (x.asked(99, has(config.sites, self))) {
@@ -2223,18 +2327,18 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/ticket.mu:810 */
+/** spec/ticket/ticket.mu:848 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket/ticket.mu:813:17', commit)
+  const waits = x.left('spec/ticket/ticket.mu:851:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(100, strict(x))) {
+  if (x.asked(100, votesOncePerTerm(x))) {
     spend(x, self)
   }
   x.become(101, 'Leader')
@@ -2244,72 +2348,84 @@ function win(x: TicketWork): void {
   state.committed = x.wrote(104, state.term)
   state.lastOwned = x.wrote(105, state.term)
   if (x.asked(106, !safe)) {
-    x.arm(commit, delay(waits, '823:19'))
+    x.arm(commit, delay(waits, '861:19'))
   }
   x.arm(
     expires,
     delay(
-      strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '824:54'), config.drift, '824:54'), '824:38')
+      timesLeaseFromHeartbeat(x)
+        ? int(config.expire - div(int(2 * config.expire, '862:71'), config.drift, '862:71'), '862:55')
         : config.expire,
-      '824:5',
+      '862:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket/ticket.mu:828 */
+/** spec/ticket/ticket.mu:866 */
 function beat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(107, strict(x))) {
+  if (x.asked(107, timesLeaseFromHeartbeat(x))) {
     state.takers = x.wrote(108, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(109, mod(int(state.round + 1, '831:17'), config.rounds, '831:16'))
+    state.round = x.wrote(109, mod(int(state.round + 1, '869:17'), config.rounds, '869:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '237:34'), config.drift, '237:34'), '237:18'), '832:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '274:34'), config.drift, '274:34'), '274:18'), '870:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket/ticket.mu:838 */
-function ask(x: TicketWork, what: Request): void {
+/** Begins to collect acknowledgements for a request. (spec/ticket/ticket.mu:877) */
+function ask(x: TicketWork, request: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(110, what)
+  state.asked = x.wrote(110, request)
   state.acked = x.wrote(111, setOf<NodeId>([self]))
   state.blanks = x.wrote(112, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
   state.retry = x.wrote(113, 0)
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/ticket.mu:846 */
-function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
+/** spec/ticket/ticket.mu:885 */
+function say(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
-  if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket/ticket.mu:849:57', expires)
-    x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
-  } else if (what === 'OfUpdate') {
+  if (request === 'OfHeartbeat') {
+    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:888:68', expires)
+    x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), recipients)
+  } else if (request === 'OfUpdate') {
     x.send(
-      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:852:47', expires) }),
-      whom,
+      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:891:47', expires) }),
+      recipients,
     )
   } else {
-    x.send(Revoke$({ kind: 'Revoke', term: strict(x) ? state.lastOwned : state.term, drained: strict(x) }), whom)
+    x.send(
+      Revoke$({ kind: 'Revoke', term: ordersByLastOwned(x) ? state.lastOwned : state.term, drained: waitsForStop(x) }),
+      recipients,
+    )
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket/ticket.mu:895) */
+/**
+ * Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
+ * (spec/ticket/ticket.mu:935)
+ */
 function recover(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(114, strict(x))
+  state.complete = x.wrote(114, discountsBlankMembers(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket/ticket.mu:901) */
+/**
+ * A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
+ * (spec/ticket/ticket.mu:941)
+ */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket/ticket.mu:902:38', pledge) : config.expire, '902:5'))
+  x.arm(
+    expires,
+    delay(timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/ticket.mu:942:55', pledge) : config.expire, '942:5'),
+  )
   x.cancel(pledge)
   state.confirmed = x.wrote(115, true)
   state.forced = x.wrote(116, false)
@@ -2330,14 +2446,15 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:921 */
+/** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/ticket.mu:962) */
 function commitTicket(x: TicketWork): void {
   const { state } = x
-  // another site may own it, or not have stopped yet
+  // another site may own the ticket, or may still be stopping
   if (!x.asked(121, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
-  // it is being handed over
+  // the ticket is being handed over
   if (!x.asked(122, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(123, !strict(x) || x.left('spec/ticket/ticket.mu:924:26', expires) > 0)) return // the lease is over
+  // the lease is over
+  if (!x.asked(123, !timesLeaseFromHeartbeat(x) || x.left('spec/ticket/ticket.mu:965:43', expires) > 0)) return
   if (x.asked(124, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
@@ -2345,7 +2462,7 @@ function commitTicket(x: TicketWork): void {
   write(x, true)
 }
 
-/** spec/ticket/ticket.mu:971 */
+/** spec/ticket/ticket.mu:1010 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(126, !has(state.armed, hold))) return // resources may still be active here
@@ -2363,7 +2480,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket/ticket.mu:995 */
+/** spec/ticket/ticket.mu:1034 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(127, last2)
@@ -2375,36 +2492,36 @@ function free(x: TicketWork, last2: number): void {
   write(x, false)
 }
 
-/** spec/ticket/ticket.mu:1023 */
+/** spec/ticket/ticket.mu:1060 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(131, state.asked !== null)) return // everybody has answered
-  const what = state.asked
-  if (what !== null) {
+  if (!x.asked(131, state.asked !== null)) return // no request is outstanding
+  const request = state.asked
+  if (request !== null) {
     if (x.asked(132, state.retry < config.retries)) {
-      state.retry = x.wrote(133, int(state.retry + 1, '1026:16'))
-      say(x, what, without(members(x), state.acked))
+      state.retry = x.wrote(133, int(state.retry + 1, '1063:16'))
+      say(x, request, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
       state.asked = x.wrote(134, null)
-      if (x.asked(135, what === 'OfHeartbeat')) {
+      if (x.asked(135, request === 'OfHeartbeat')) {
         beat(x)
-      } else if (x.asked(136, what === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(136, request === 'OfRevoke' && state.revoking)) {
         x.arm(again, config.timeout)
       }
     }
   } else {}
 }
 
-/** spec/ticket/ticket.mu:1071 */
+/** spec/ticket/ticket.mu:1106 */
 function revoke(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(137, !state.revoking)) return // it is under way
+  if (!x.asked(137, !state.revoking)) return // a revoke is in progress
   state.revoking = x.wrote(138, true)
   drain(x)
 }
 
-/** spec/ticket/ticket.mu:1086 */
+/** spec/ticket/ticket.mu:1121 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(139, config.assisted)) {
@@ -2414,16 +2531,19 @@ function refer(x: TicketWork, command: Command, owner: NodeId): void {
   }
 }
 
-/** spec/ticket/ticket.mu:1113 */
+/**
+ * Asks the site to stop the resources of the ticket. The owner keeps renewing the lease meanwhile.
+ * (spec/ticket/ticket.mu:1149)
+ */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
-  if (!x.asked(140, !(strict(x) && has(state.armed, inherited)))) return
+  if (!x.asked(140, !(renewsInheritedGrant(x) && has(state.armed, inherited)))) return
   if (x.asked(141, state.granted && config.reports)) {
     x.emit(DrainTicket$({
       kind: 'DrainTicket',
       term: state.term,
-      validFor: x.left('spec/ticket/ticket.mu:1116:40', expires),
+      validFor: x.left('spec/ticket/ticket.mu:1152:40', expires),
     }))
   } else if (x.asked(142, state.granted)) {
     write(x, false)
@@ -2431,7 +2551,10 @@ function drain(x: TicketWork): void {
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket/ticket.mu:1124) */
+/**
+ * Completes the revoke, release or shutdown that waited for the resources to stop.
+ * (spec/ticket/ticket.mu:1160)
+ */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(143, !state.active)) return // resources may still be active
@@ -2448,25 +2571,25 @@ function handOver(x: TicketWork): void {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '247:37'), '247:19') + config.timeout, '247:19'),
-          '1135:24',
+          int(int(config.timeout * int(config.retries + 1, '284:37'), '284:19') + config.timeout, '284:19'),
+          '1171:24',
         ),
       )
     }
-    state.term = x.wrote(148, int(state.term + 1, '1137:15'))
+    state.term = x.wrote(148, int(state.term + 1, '1173:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
   if (x.asked(149, state.revoking && state.revoked && state.asked === null)) {
     ask(x, 'OfRevoke')
     say(x, 'OfRevoke', others(x))
   }
-  if (x.asked(150, state.revoked && !strict(x))) {
+  if (x.asked(150, state.revoked && !revokesByMajority(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
 }
 
-/** spec/ticket/ticket.mu:1149 */
+/** spec/ticket/ticket.mu:1185 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(151, state.revoking)) {
@@ -2479,8 +2602,8 @@ function endRevoke(x: TicketWork, result: Result): void {
 }
 
 /**
- * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket/ticket.mu:1156)
+ * Allows the process to exit. It may still wait for another ticket: meanwhile this member votes, but stands in no election.
+ * (spec/ticket/ticket.mu:1192)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -2490,84 +2613,291 @@ function exit(x: TicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket/ticket.mu:254 */
-function members({ config }: TicketGiven): SortedSet<NodeId> {
-  return union(config.sites, config.arbitrators)
-}
-
-/** spec/ticket/ticket.mu:255 */
-function others({ config, self }: TicketGiven): SortedSet<NodeId> {
-  return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
-}
-
-/** spec/ticket/ticket.mu:256 */
-function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
-  return 2 * size(some) > size(members(x))
-}
-
-/** spec/ticket/ticket.mu:257 */
+/** Whether this member runs the registry's protocol. (spec/ticket/registry-rules.mu:6) */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket/ticket.mu:258 */
-function isBlank(x: TicketReading): boolean {
-  const { state } = x
-  return strict(x) && !state.complete
+/**
+ * A heartbeat asks for a full lease, so a follower that misses the update still outlasts the owner. boothd's heartbeat carries only
+ * the remainder of the old lease. (spec/ticket/registry-rules.mu:12)
+ */
+function promisesFullLease(x: TicketGiven): boolean {
+  return strict(x)
 }
 
-/** spec/ticket/ticket.mu:259 */
+/**
+ * The owner numbers its heartbeats and times its lease from the sending of the acknowledged one, less an allowance for clock drift.
+ * It neither renews nor grants once that lease has run out. boothd times the lease from the acknowledgement.
+ * (spec/ticket/registry-rules.mu:16)
+ */
+function timesLeaseFromHeartbeat(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A follower's lease includes `acquireAfter`, and no later message shortens it. boothd takes the latest reported lease, and waits
+ * for `acquireAfter` when that has expired. (spec/ticket/registry-rules.mu:20)
+ */
+function promiseCoversStop(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * While its lease runs, a follower rejects the heartbeats and vote requests of other sites. boothd accepts a heartbeat whose term is
+ * not older, and a vote request with the reason `StepDown`. (spec/ticket/registry-rules.mu:24)
+ */
+function honoursRunningLease(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A follower records the latest term for which it promised the lease, so that a delayed revoke, release or vote request of an
+ * earlier term cannot end it. (spec/ticket/registry-rules.mu:28)
+ */
+function guardsPromisedTerm(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A member that starts without stored state is blank: it may have forgotten a promise. Its acknowledgement does not count towards
+ * the majority of a new owner, unless all sites answer or an operator grants with `--immediate`.
+ * (spec/ticket/registry-rules.mu:32)
+ */
+function discountsBlankMembers(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A member votes for one candidate in each term, and remembers that vote when a lease ends. A winner counts as having voted.
+ * (spec/ticket/registry-rules.mu:37)
+ */
+function votesOncePerTerm(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A candidate with a majority waits only for the sites other than the former owner, and for no site if its own has the grant. boothd
+ * waits for all members, or for the timeout. (spec/ticket/registry-rules.mu:41)
+ */
+function electsEarly(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A term that another member has reported, or in which another candidate got a vote, may have had an owner. The next election
+ * therefore uses a later term. (spec/ticket/registry-rules.mu:45)
+ */
+function skipsContestedTerms(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A member rejects a heartbeat of a term that it knows to have ended, where boothd drops it. A confirmed owner then moves to a later
+ * term, and so does a candidate that the rejecting member still names as the owner.
+ * (spec/ticket/registry-rules.mu:49)
+ */
+function catchesUpOnTerm(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A candidate ignores a rejection that answers an earlier request, predates a later grant, or names the site that has just released
+ * the ticket. (spec/ticket/registry-rules.mu:53)
+ */
+function ignoresStaleRejections(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A candidate that is rejected because of a running lease waits for at least `recheck`. boothd waits for at least `timeout`.
+ * (spec/ticket/registry-rules.mu:56)
+ */
+function rechecksSoon(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * Members store that the ticket has lost its owner, and report that in `MyIndex`. An election then follows even if all of them restart.
+ * (spec/ticket/registry-rules.mu:59)
+ */
+function tracksVacancy(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A site that knows of no owner learns from `MyIndex` of a grant that it has missed. With `inquires`, it asks periodically.
+ * (spec/ticket/registry-rules.mu:62)
+ */
+function learnsMissedGrants(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * The owner answers a site's `AskStatus` with a heartbeat too. The acknowledgement carries that site's current offer.
+ * (spec/ticket/registry-rules.mu:65)
+ */
+function pollsOffers(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A site revokes a grant that was in its CIB before the member started. boothd keeps it for at most one lease, and tries to reacquire
+ * the ticket. (spec/ticket/registry-rules.mu:71)
+ */
+function revokesOldGrant(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A floating member that finds the grant in its cluster stands for election without an eligibility check. It renews that grant before
+ * it begins a handover. (spec/ticket/registry-rules.mu:75)
+ */
+function renewsInheritedGrant(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A restarted owner that is not eligible for the election stops naming itself as the owner.
+ * (spec/ticket/registry-rules.mu:78)
+ */
+function disownsWhenIneligible(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * Resources count as active until the site reports their stop or, if they cannot be observed, for `acquireAfter`. A `Revoke` therefore
+ * means that they have stopped. Without reports, booth's protocol assumes that they stop at once.
+ * (spec/ticket/registry-rules.mu:84)
+ */
+function waitsForStop(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * After a restart or the expiry of its own lease, a site whose resources may be active withholds its votes and acknowledgements until
+ * they have had time to stop. (spec/ticket/registry-rules.mu:88)
+ */
+function withholdsVoteWhileActive(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A former owner whose resources may be active reacquires the ticket regardless of its bid, and releases it once they have stopped.
+ * (spec/ticket/registry-rules.mu:91)
+ */
+function reacquiresWhileActive(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * The owner hands the ticket over when its member or its whole cluster is shut down. boothd exits, and leaves the grant in the CIB.
+ * (spec/ticket/registry-rules.mu:94)
+ */
+function handsOverOnShutdown(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * Revokes and grants are ordered by `lastOwned`, the latest term that had an owner. boothd uses `term`, which failed elections
+ * raise too. (spec/ticket/registry-rules.mu:100)
+ */
+function ordersByLastOwned(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A revoke succeeds only when a majority has acknowledged it, so that no election can undo it. boothd needs no acknowledgement.
+ * (spec/ticket/registry-rules.mu:103)
+ */
+function revokesByMajority(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A grant waits for `acquireAfter` after a revoke whose resources may still be stopping: one that is not `drained`, or that was stored
+ * before a restart. (spec/ticket/registry-rules.mu:107)
+ */
+function waitsAfterRevoke(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/** spec/ticket/ticket.mu:294 */
+function members({ config }: TicketGiven): SortedSet<NodeId> {
+  return union(config.sites, config.arbitrators)
+}
+
+/** spec/ticket/ticket.mu:295 */
+function others({ config, self }: TicketGiven): SortedSet<NodeId> {
+  return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
+}
+
+/** spec/ticket/ticket.mu:296 */
+function isMajority(x: TicketGiven, voters: SortedSet<NodeId>): boolean {
+  return 2 * size(voters) > size(members(x))
+}
+
+/** Whether this member may have forgotten a lease that it promised. (spec/ticket/ticket.mu:298) */
+function isBlank(x: TicketReading): boolean {
+  const { state } = x
+  return discountsBlankMembers(x) && !state.complete
+}
+
+/** spec/ticket/ticket.mu:299 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** Whether the ownership of this term is known to have ended. (spec/ticket/ticket.mu:261) */
+/** Whether the ownership of this term is known to have ended. (spec/ticket/ticket.mu:301) */
 function isOver({ state }: TicketReading, theirs: number): boolean {
   return state.revoked ? theirs <= state.lastOwned : theirs < state.committed
 }
 
-/** It neither votes, acknowledges nor stands. (spec/ticket/ticket.mu:263) */
+/** A silent member does not vote, acknowledge or stand for election. (spec/ticket/ticket.mu:303) */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** spec/ticket/ticket.mu:264 */
+/** Whether site `a` wins a tie against site `b`. (spec/ticket/ticket.mu:305) */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '265:73') < valueAt(config.positions, b, '265:95')
+    ? valueAt(config.positions, a, '306:73') < valueAt(config.positions, b, '306:95')
     : a < b
 }
 
-/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket/ticket.mu:516) */
+/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket/ticket.mu:553) */
 function isIdle({ state }: TicketReading): boolean {
   return state.leader === null && !state.vacant
 }
 
 /**
- * A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
- * (spec/ticket/ticket.mu:621)
+ * Whether this is a former owner whose resources may still be active. It reacquires the ticket regardless of its bid, and releases
+ * it when they have stopped. (spec/ticket/ticket.mu:660)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
-  return strict(x) && state.active && state.reason === 'Reacquire'
+  return reacquiresWhileActive(x) && state.active && state.reason === 'Reacquire'
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket/ticket.mu:744) */
+/**
+ * The members whose votes a candidate awaits until the election timeout, even if it has a majority.
+ * (spec/ticket/ticket.mu:783)
+ */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
-  return !strict(x)
+  return !electsEarly(x)
     ? members(x)
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket/ticket.mu:752 */
+/** The number of votes for this site. (spec/ticket/ticket.mu:792) */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
- * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket/ticket.mu:892)
+ * Whether no other site can hold a lease. A blank member may have promised one to a site that does not answer, so it does not count
+ * towards the majority of a new owner. (spec/ticket/ticket.mu:932)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2577,7 +2907,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket/ticket.mu:1084 */
+/** spec/ticket/ticket.mu:1119 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2645,340 +2975,340 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 293, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 294, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 295, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 3 */ { kind: 'assign', file, line: 296, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 4 */ { kind: 'assign', file, line: 297, column: 5, text: 'granted := false', field: 'granted' },
-  /* 5 */ { kind: 'assign', file, line: 298, column: 5, text: 'active := false', field: 'active' },
-  /* 6 */ { kind: 'assign', file, line: 299, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 7 */ { kind: 'assign', file, line: 300, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 8 */ { kind: 'assign', file, line: 301, column: 5, text: 'complete := false', field: 'complete' },
-  /* 9 */ { kind: 'assign', file, line: 336, column: 5, text: 'become Init', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 337, column: 5, text: 'complete := false', field: 'complete' },
-  /* 11 */ { kind: 'if', file, line: 338, column: 8, text: 'not revoked' },
-  /* 12 */ { kind: 'assign', file, line: 338, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 13 */ { kind: 'if', file, line: 340, column: 8, text: 'active' },
-  /* 14 */ { kind: 'assign', file, line: 348, column: 5, text: 'become Init', field: 'phase' },
-  /* 15 */ { kind: 'when', file, line: 379, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
-  /* 16 */ { kind: 'assign', file, line: 380, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 17 */ { kind: 'assign', file, line: 381, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 18 */ { kind: 'when', file, line: 382, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
-  /* 19 */ { kind: 'when', file, line: 388, column: 10, text: 'not releasing', reason: 'it is under way' },
-  /* 20 */ { kind: 'assign', file, line: 389, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 21 */ { kind: 'when', file, line: 405, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
-  /* 22 */ { kind: 'if', file, line: 407, column: 8, text: 'not leaving' },
-  /* 23 */ { kind: 'when', file, line: 413, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 24 */ { kind: 'assign', file, line: 414, column: 5, text: 'granted := now', field: 'granted' },
-  /* 25 */ { kind: 'if', file, line: 417, column: 8, text: 'now' },
-  /* 26 */ { kind: 'assign', file, line: 418, column: 7, text: 'active := true', field: 'active' },
-  /* 27 */ { kind: 'assign', file, line: 419, column: 7, text: 'unverified := false', field: 'unverified' },
-  /* 28 */ { kind: 'if', file, line: 422, column: 15, text: 'not config.reports' },
-  /* 29 */ { kind: 'if', file, line: 428, column: 8, text: 'not strict()' },
-  /* 30 */ { kind: 'assign', file, line: 428, column: 23, text: 'active := false', field: 'active' },
-  /* 31 */ { kind: 'if', file, line: 428, column: 49, text: 'active and not armed(grace)' },
-  /* 32 */ { kind: 'if', file, line: 519, column: 8, text: 'config.inquires and strict() and isSite()' },
-  /* 33 */ { kind: 'assign', file, line: 534, column: 5, text: 'become Follower', field: 'phase' },
-  /* 34 */ { kind: 'if', file, line: 536, column: 8, text: 'strict()' },
-  /* 35 */ { kind: 'assign', file, line: 536, column: 19, text: 'pledged := latest', field: 'pledged' },
-  /* 36 */ { kind: 'if', file, line: 537, column: 8, text: 'source == owner' },
-  /* 37 */ { kind: 'assign', file, line: 538, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 38 */ { kind: 'assign', file, line: 539, column: 5, text: 'term := theirs', field: 'term' },
-  /* 39 */ { kind: 'assign', file, line: 540, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 40 */ { kind: 'if', file, line: 542, column: 8, text: 'granted' },
-  /* 41 */ { kind: 'assign', file, line: 543, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 42 */ { kind: 'assign', file, line: 550, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 43 */ { kind: 'assign', file, line: 551, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 44 */ { kind: 'assign', file, line: 552, column: 5, text: 'asked := None', field: 'asked' },
-  /* 45 */ { kind: 'assign', file, line: 553, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 46 */ { kind: 'assign', file, line: 554, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 47 */ { kind: 'assign', file, line: 555, column: 5, text: 'forced := false', field: 'forced' },
-  /* 48 */ { kind: 'assign', file, line: 556, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 49 */ { kind: 'assign', file, line: 557, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 50 */ { kind: 'assign', file, line: 558, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 51 */ { kind: 'assign', file, line: 559, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 52 */ { kind: 'assign', file, line: 560, column: 5, text: 'former := None', field: 'former' },
-  /* 53 */ { kind: 'assign', file, line: 561, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 54 */ { kind: 'assign', file, line: 562, column: 5, text: 'released := None', field: 'released' },
-  /* 55 */ { kind: 'assign', file, line: 563, column: 5, text: 'pledged := 0', field: 'pledged' },
-  /* 56 */ { kind: 'assign', file, line: 591, column: 5, text: 'committed := term', field: 'committed' },
-  /* 57 */ { kind: 'assign', file, line: 592, column: 5, text: 'become Follower', field: 'phase' },
-  /* 58 */ { kind: 'assign', file, line: 594, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 59 */ { kind: 'when', file, line: 595, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 60 */ { kind: 'assign', file, line: 597, column: 5, text: 'reason := why', field: 'reason' },
-  /* 61 */ { kind: 'if', file, line: 598, column: 8, text: 'strict() and last != Some(self)' },
-  /* 62 */ { kind: 'assign', file, line: 598, column: 42, text: 'former := last', field: 'former' },
-  /* 63 */ { kind: 'if', file, line: 600, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 64 */ { kind: 'when', file, line: 608, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
-  /* 65 */ { kind: 'when', file, line: 609, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 66 */ { kind: 'if', file, line: 610, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
-  /* 67 */ { kind: 'when', file, line: 611, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 68 */ { kind: 'assign', file, line: 612, column: 7, text: 'reason := why', field: 'reason' },
-  /* 69 */ { kind: 'assign', file, line: 613, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 70 */ { kind: 'assign', file, line: 646, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 71 */ { kind: 'if', file, line: 647, column: 8, text: 'committed >= term' },
-  /* 72 */ { kind: 'assign', file, line: 647, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 73 */ { kind: 'assign', file, line: 648, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
-  /* 74 */ { kind: 'assign', file, line: 649, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 75 */ { kind: 'assign', file, line: 650, column: 5, text: 'leader := None', field: 'leader' },
-  /* 76 */ { kind: 'assign', file, line: 651, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 77 */ { kind: 'assign', file, line: 652, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 78 */ { kind: 'assign', file, line: 653, column: 5, text: 'reason := why', field: 'reason' },
-  /* 79 */ { kind: 'assign', file, line: 662, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 80 */ { kind: 'if', file, line: 663, column: 8, text: 'strict()' },
-  /* 81 */ { kind: 'assign', file, line: 663, column: 19, text: 'committed := term', field: 'committed' },
-  /* 82 */ { kind: 'assign', file, line: 689, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 83 */ { kind: 'assign', file, line: 690, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 84 */ { kind: 'assign', file, line: 691, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 85 */ { kind: 'if', file, line: 692, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 86 */ { kind: 'assign', file, line: 692, column: 34, text: 'asked := None', field: 'asked' },
-  /* 87 */ { kind: 'assign', file, line: 700, column: 5, text: 'spent := term', field: 'spent' },
-  /* 88 */ { kind: 'assign', file, line: 701, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
-  /* 89 */ { kind: 'if', file, line: 707, column: 8, text: 'newer' },
-  /* 90 */ { kind: 'assign', file, line: 708, column: 7, text: 'term := theirs', field: 'term' },
-  /* 91 */ { kind: 'assign', file, line: 709, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 92 */ { kind: 'assign', file, line: 711, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 93 */ { kind: 'if', file, line: 712, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
-  /* 94 */ { kind: 'if', file, line: 713, column: 8, text: 'not armed(expires)' },
-  /* 95 */ { kind: 'assign', file, line: 714, column: 7, text: 'leader := None', field: 'leader' },
-  /* 96 */ { kind: 'when', file, line: 720, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 97 */ { kind: 'when', file, line: 721, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 98 */ { kind: 'assign', file, line: 722, column: 5, text: 'become Follower', field: 'phase' },
-  /* 99 */ { kind: 'if', file, line: 724, column: 8, text: 'self in config.sites' },
-  /* 100 */ { kind: 'if', file, line: 816, column: 8, text: 'strict()' },
-  /* 101 */ { kind: 'assign', file, line: 817, column: 5, text: 'become Leader', field: 'phase' },
-  /* 102 */ { kind: 'assign', file, line: 819, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 103 */ { kind: 'assign', file, line: 820, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 104 */ { kind: 'assign', file, line: 821, column: 5, text: 'committed := term', field: 'committed' },
-  /* 105 */ { kind: 'assign', file, line: 822, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 106 */ { kind: 'if', file, line: 823, column: 8, text: 'not safe' },
-  /* 107 */ { kind: 'if', file, line: 829, column: 8, text: 'strict()' },
-  /* 108 */ { kind: 'assign', file, line: 830, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 109 */ { kind: 'assign', file, line: 831, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 110 */ { kind: 'assign', file, line: 839, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 111 */ { kind: 'assign', file, line: 840, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 112 */ { kind: 'assign', file, line: 841, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 113 */ { kind: 'assign', file, line: 842, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 114 */ { kind: 'assign', file, line: 896, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 115 */ { kind: 'assign', file, line: 904, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 116 */ { kind: 'assign', file, line: 905, column: 5, text: 'forced := false', field: 'forced' },
-  /* 117 */ { kind: 'if', file, line: 911, column: 8, text: 'not willing' },
-  /* 118 */ { kind: 'assign', file, line: 911, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 119 */ { kind: 'if', file, line: 912, column: 8, text: 'revoking or leaving or releasing' },
-  /* 120 */ { kind: 'if', file, line: 914, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 121 */ { kind: 'when', file, line: 922, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 122 */ { kind: 'when', file, line: 923, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 123 */ { kind: 'when', file, line: 924, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 124 */ { kind: 'if', file, line: 925, column: 8, text: 'not granted' },
-  /* 125 */ { kind: 'assign', file, line: 926, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 126 */ { kind: 'when', file, line: 972, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 127 */ { kind: 'assign', file, line: 996, column: 5, text: 'committed := last', field: 'committed' },
-  /* 128 */ { kind: 'assign', file, line: 997, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 129 */ { kind: 'assign', file, line: 998, column: 5, text: 'become Init', field: 'phase' },
-  /* 130 */ { kind: 'assign', file, line: 1000, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 131 */ { kind: 'when', file, line: 1024, column: 10, text: 'asked is Some(what)', reason: 'everybody has answered' },
-  /* 132 */ { kind: 'if', file, line: 1025, column: 8, text: 'retry < config.retries' },
-  /* 133 */ { kind: 'assign', file, line: 1026, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 134 */ { kind: 'assign', file, line: 1030, column: 7, text: 'asked := None', field: 'asked' },
-  /* 135 */ { kind: 'if', file, line: 1032, column: 10, text: 'what == OfHeartbeat' },
-  /* 136 */ { kind: 'if', file, line: 1032, column: 49, text: 'what == OfRevoke and revoking' },
-  /* 137 */ { kind: 'when', file, line: 1072, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 138 */ { kind: 'assign', file, line: 1073, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 139 */ { kind: 'if', file, line: 1087, column: 8, text: 'config.assisted' },
-  /* 140 */ { kind: 'when', file, line: 1114, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 141 */ { kind: 'if', file, line: 1115, column: 8, text: 'granted and config.reports' },
-  /* 142 */ { kind: 'if', file, line: 1117, column: 15, text: 'granted' },
-  /* 143 */ { kind: 'when', file, line: 1125, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 144 */ { kind: 'if', file, line: 1128, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 145 */ { kind: 'if', file, line: 1130, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 146 */ { kind: 'assign', file, line: 1133, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 147 */ { kind: 'if', file, line: 1135, column: 10, text: 'not leaving' },
-  /* 148 */ { kind: 'assign', file, line: 1137, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 149 */ { kind: 'if', file, line: 1140, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 150 */ { kind: 'if', file, line: 1145, column: 8, text: 'revoked and not strict()' },
-  /* 151 */ { kind: 'if', file, line: 1150, column: 8, text: 'revoking' },
-  /* 152 */ { kind: 'if', file, line: 1151, column: 8, text: 'revoking and result == Success' },
-  /* 153 */ { kind: 'assign', file, line: 1152, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 154 */ { kind: 'when', file, line: 1157, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 155 */ { kind: 'assign', file, line: 1158, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 156 */ { kind: 'assign', file, line: 1159, column: 5, text: 'retired := true', field: 'retired' },
-  /* 157 */ { kind: 'if', file, line: 269, column: 8, text: 'config.volatile or config.floating' },
-  /* 158 */ { kind: 'when', file, line: 270, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
-  /* 159 */ { kind: 'if', file, line: 271, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 160 */ { kind: 'assign', file, line: 271, column: 66, text: 'committed := term', field: 'committed' },
-  /* 161 */ { kind: 'if', file, line: 272, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 162 */ { kind: 'assign', file, line: 272, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 163 */ { kind: 'if', file, line: 273, column: 8, text: 'isBlank()' },
-  /* 164 */ { kind: 'if', file, line: 274, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 165 */ { kind: 'assign', file, line: 274, column: 50, text: 'active := true', field: 'active' },
-  /* 166 */ { kind: 'assign', file, line: 275, column: 5, text: 'unverified := strict() and active and config.assisted', field: 'unverified' },
-  /* 167 */ { kind: 'if', file, line: 276, column: 8, text: 'strict() and active' },
-  /* 168 */ { kind: 'if', file, line: 277, column: 8, text: 'granted and not strict()' },
-  /* 169 */ { kind: 'if', file, line: 277, column: 59, text: 'active' },
-  /* 170 */ { kind: 'if', file, line: 279, column: 8, text: 'strict() and revoked' },
-  /* 171 */ { kind: 'if', file, line: 280, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 172 */ { kind: 'assign', file, line: 282, column: 7, text: 'become Follower', field: 'phase' },
-  /* 173 */ { kind: 'if', file, line: 283, column: 10, text: 'strict()' },
-  /* 174 */ { kind: 'assign', file, line: 283, column: 21, text: 'pledged := term', field: 'pledged' },
-  /* 175 */ { kind: 'assign', file, line: 304, column: 16, text: 'complete := true', field: 'complete' },
-  /* 176 */ { kind: 'when', file, line: 309, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
-  /* 177 */ { kind: 'assign', file, line: 310, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 178 */ { kind: 'assign', file, line: 311, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 179 */ { kind: 'assign', file, line: 312, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 180 */ { kind: 'assign', file, line: 313, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 181 */ { kind: 'if', file, line: 314, column: 8, text: 'inUse or revoked' },
-  /* 182 */ { kind: 'assign', file, line: 314, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 183 */ { kind: 'if', file, line: 315, column: 8, text: 'revoked' },
-  /* 184 */ { kind: 'assign', file, line: 316, column: 7, text: 'term := last', field: 'term' },
-  /* 185 */ { kind: 'assign', file, line: 317, column: 7, text: 'committed := last', field: 'committed' },
-  /* 186 */ { kind: 'assign', file, line: 320, column: 5, text: 'active := true', field: 'active' },
-  /* 187 */ { kind: 'if', file, line: 321, column: 8, text: 'principal' },
-  /* 188 */ { kind: 'if', file, line: 322, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 189 */ { kind: 'assign', file, line: 325, column: 7, text: 'granted := true', field: 'granted' },
-  /* 190 */ { kind: 'assign', file, line: 326, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 191 */ { kind: 'if', file, line: 358, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
-  /* 192 */ { kind: 'assign', file, line: 359, column: 5, text: 'offer := now', field: 'offer' },
-  /* 193 */ { kind: 'assign', file, line: 360, column: 5, text: 'value := bid', field: 'value' },
-  /* 194 */ { kind: 'assign', file, line: 361, column: 5, text: 'willing := wants', field: 'willing' },
-  /* 195 */ { kind: 'assign', file, line: 362, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 196 */ { kind: 'if', file, line: 363, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 197 */ { kind: 'if', file, line: 365, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 198 */ { kind: 'if', file, line: 368, column: 8, text: 'phase == Leader and not willing' },
-  /* 199 */ { kind: 'when', file, line: 369, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
-  /* 200 */ { kind: 'assign', file, line: 370, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 201 */ { kind: 'if', file, line: 371, column: 8, text: 'phase == Init and not armed(again)' },
-  /* 202 */ { kind: 'if', file, line: 372, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
-  /* 203 */ { kind: 'if', file, line: 394, column: 8, text: 'leader == None and not armed(again)' },
-  /* 204 */ { kind: 'when', file, line: 400, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
-  /* 205 */ { kind: 'assign', file, line: 401, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 206 */ { kind: 'when', file, line: 432, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 207 */ { kind: 'assign', file, line: 434, column: 21, text: 'active := false', field: 'active' },
-  /* 208 */ { kind: 'if', file, line: 439, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 209 */ { kind: 'assign', file, line: 439, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 210 */ { kind: 'when', file, line: 443, column: 10, text: 'strict() and mayRelease()', reason: 'no other site would take it' },
-  /* 211 */ { kind: 'assign', file, line: 447, column: 5, text: 'active := false', field: 'active' },
-  /* 212 */ { kind: 'if', file, line: 451, column: 8, text: 'phase != Leader' },
-  /* 213 */ { kind: 'if', file, line: 455, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 214 */ { kind: 'assign', file, line: 456, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 215 */ { kind: 'assign', file, line: 457, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 216 */ { kind: 'assign', file, line: 458, column: 7, text: 'committed := term', field: 'committed' },
-  /* 217 */ { kind: 'assign', file, line: 459, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 218 */ { kind: 'when', file, line: 462, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 219 */ { kind: 'assign', file, line: 463, column: 5, text: 'active := true', field: 'active' },
-  /* 220 */ { kind: 'if', file, line: 464, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 221 */ { kind: 'assign', file, line: 467, column: 7, text: 'granted := true', field: 'granted' },
-  /* 222 */ { kind: 'when', file, line: 476, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 223 */ { kind: 'if', file, line: 485, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 224 */ { kind: 'when', file, line: 492, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 225 */ { kind: 'if', file, line: 494, column: 8, text: 'strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 226 */ { kind: 'if', file, line: 500, column: 8, text: 'strict() and (free or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 227 */ { kind: 'assign', file, line: 501, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 228 */ { kind: 'when', file, line: 505, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
-  /* 229 */ { kind: 'when', file, line: 506, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 230 */ { kind: 'where', file, line: 509, column: 23, text: 'one == self' },
-  /* 231 */ { kind: 'when', file, line: 523, column: 10, text: 'isIdle() and not isSilent()', reason: 'it knows that the ticket is in use, or does not act for its site' },
-  /* 232 */ { kind: 'if', file, line: 579, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 233 */ { kind: 'if', file, line: 583, column: 8, text: 'strict() and active' },
-  /* 234 */ { kind: 'when', file, line: 626, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 235 */ { kind: 'assign', file, line: 627, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 236 */ { kind: 'where', file, line: 630, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 237 */ { kind: 'if', file, line: 632, column: 12, text: 'reason == Admin' },
-  /* 238 */ { kind: 'assign', file, line: 634, column: 11, text: 'forced := false', field: 'forced' },
-  /* 239 */ { kind: 'assign', file, line: 636, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 240 */ { kind: 'if', file, line: 638, column: 12, text: 'strict() and phase == Init and leader == Some(self)' },
-  /* 241 */ { kind: 'assign', file, line: 638, column: 66, text: 'leader := None', field: 'leader' },
-  /* 242 */ { kind: 'if', file, line: 639, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 243 */ { kind: 'when', file, line: 667, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 244 */ { kind: 'if', file, line: 671, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 245 */ { kind: 'if', file, line: 676, column: 8, text: 'revoked and outdated' },
-  /* 246 */ { kind: 'if', file, line: 678, column: 15, text: 'owned and not givenAway' },
-  /* 247 */ { kind: 'if', file, line: 680, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 248 */ { kind: 'if', file, line: 682, column: 15, text: 'not armed(hold)' },
-  /* 249 */ { kind: 'when', file, line: 728, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 250 */ { kind: 'assign', file, line: 729, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 251 */ { kind: 'if', file, line: 732, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 252 */ { kind: 'assign', file, line: 733, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 253 */ { kind: 'assign', file, line: 734, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 254 */ { kind: 'assign', file, line: 735, column: 7, text: 'committed := term', field: 'committed' },
-  /* 255 */ { kind: 'assign', file, line: 736, column: 7, text: 'become Follower', field: 'phase' },
-  /* 256 */ { kind: 'if', file, line: 738, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 257 */ { kind: 'when', file, line: 747, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 258 */ { kind: 'if', file, line: 755, column: 8, text: '2 * mine() > size(members())' },
-  /* 259 */ { kind: 'if', file, line: 759, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 260 */ { kind: 'assign', file, line: 759, column: 75, text: 'committed := term', field: 'committed' },
-  /* 261 */ { kind: 'assign', file, line: 760, column: 7, text: 'become Follower', field: 'phase' },
-  /* 262 */ { kind: 'assign', file, line: 761, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 263 */ { kind: 'where', file, line: 768, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
-  /* 264 */ { kind: 'where', file, line: 769, column: 18, text: 'strict() and result == YouOutdated and theirs < lastOwned' },
-  /* 265 */ { kind: 'where', file, line: 770, column: 23, text: 'one == self' },
-  /* 266 */ { kind: 'when', file, line: 771, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 267 */ { kind: 'where', file, line: 775, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 268 */ { kind: 'where', file, line: 776, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 269 */ { kind: 'if', file, line: 779, column: 18, text: 'result == YouOutdated' },
-  /* 270 */ { kind: 'assign', file, line: 780, column: 9, text: 'become Init', field: 'phase' },
-  /* 271 */ { kind: 'assign', file, line: 782, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 272 */ { kind: 'assign', file, line: 784, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 273 */ { kind: 'if', file, line: 786, column: 12, text: 'granted' },
-  /* 274 */ { kind: 'assign', file, line: 790, column: 9, text: 'become Follower', field: 'phase' },
-  /* 275 */ { kind: 'assign', file, line: 791, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 276 */ { kind: 'when', file, line: 800, column: 10, text: 'strict() and confirmed and result == TermOutdated and theirs >= term', reason: 'it answers an earlier request' },
-  /* 277 */ { kind: 'when', file, line: 801, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 278 */ { kind: 'assign', file, line: 803, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 279 */ { kind: 'if', file, line: 858, column: 8, text: 'config.assisted' },
-  /* 280 */ { kind: 'if', file, line: 865, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 281 */ { kind: 'when', file, line: 868, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)', reason: 'nobody waits for it' },
-  /* 282 */ { kind: 'when', file, line: 870, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 283 */ { kind: 'when', file, line: 871, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 284 */ { kind: 'assign', file, line: 872, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 285 */ { kind: 'if', file, line: 873, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 286 */ { kind: 'assign', file, line: 873, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 287 */ { kind: 'assign', file, line: 874, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 288 */ { kind: 'if', file, line: 875, column: 8, text: 'config.sites subset acked' },
-  /* 289 */ { kind: 'if', file, line: 876, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 290 */ { kind: 'assign', file, line: 877, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
-  /* 291 */ { kind: 'if', file, line: 878, column: 10, text: 'isSoleOwner()' },
-  /* 292 */ { kind: 'if', file, line: 878, column: 46, text: 'armed(commit)' },
-  /* 293 */ { kind: 'if', file, line: 879, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 294 */ { kind: 'if', file, line: 881, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 295 */ { kind: 'if', file, line: 884, column: 8, text: 'acked == members()' },
-  /* 296 */ { kind: 'assign', file, line: 885, column: 7, text: 'asked := None', field: 'asked' },
-  /* 297 */ { kind: 'when', file, line: 939, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 298 */ { kind: 'if', file, line: 941, column: 8, text: 'isOver(theirs)' },
-  /* 299 */ { kind: 'if', file, line: 942, column: 10, text: 'strict()' },
-  /* 300 */ { kind: 'if', file, line: 943, column: 15, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 301 */ { kind: 'if', file, line: 945, column: 15, text: 'other and theirs < term' },
-  /* 302 */ { kind: 'when', file, line: 954, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 303 */ { kind: 'when', file, line: 955, column: 10, text: 'not isOver(theirs)', reason: 'its term is over' },
-  /* 304 */ { kind: 'if', file, line: 956, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 305 */ { kind: 'when', file, line: 977, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 306 */ { kind: 'when', file, line: 980, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 307 */ { kind: 'when', file, line: 981, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 308 */ { kind: 'if', file, line: 982, column: 8, text: 'not revoked' },
-  /* 309 */ { kind: 'if', file, line: 984, column: 10, text: 'strict() and not drained' },
-  /* 310 */ { kind: 'if', file, line: 985, column: 10, text: 'revoking' },
-  /* 311 */ { kind: 'if', file, line: 987, column: 8, text: 'strict()' },
-  /* 312 */ { kind: 'assign', file, line: 989, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 313 */ { kind: 'if', file, line: 1008, column: 8, text: 'leader == Some(self)' },
-  /* 314 */ { kind: 'if', file, line: 1010, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 315 */ { kind: 'if', file, line: 1013, column: 15, text: 'config.floating and committed < 0' },
-  /* 316 */ { kind: 'if', file, line: 1039, column: 8, text: 'not isSite()' },
-  /* 317 */ { kind: 'if', file, line: 1041, column: 15, text: 'isSilent()' },
-  /* 318 */ { kind: 'if', file, line: 1043, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 319 */ { kind: 'assign', file, line: 1047, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 320 */ { kind: 'if', file, line: 1048, column: 10, text: 'immediate' },
-  /* 321 */ { kind: 'if', file, line: 1054, column: 10, text: 'phase != Candidate' },
-  /* 322 */ { kind: 'where', file, line: 1060, column: 15, text: 'isSilent()' },
-  /* 323 */ { kind: 'where', file, line: 1061, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 324 */ { kind: 'where', file, line: 1062, column: 18, text: 'not isSite()' },
-  /* 325 */ { kind: 'where', file, line: 1063, column: 25, text: 'owner != self' },
-  /* 326 */ { kind: 'if', file, line: 1066, column: 12, text: 'revoking' },
-  /* 327 */ { kind: 'where', file, line: 1080, column: 25, text: 'owner != self' },
-  /* 328 */ { kind: 'if', file, line: 1081, column: 15, text: 'mayRelease()' },
-  /* 329 */ { kind: 'when', file, line: 1096, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 330 */ { kind: 'if', file, line: 1098, column: 8, text: 'ours and command == ToRevoke' },
-  /* 331 */ { kind: 'if', file, line: 1098, column: 58, text: 'ours and mayRelease()' },
-  /* 332 */ { kind: 'assign', file, line: 1109, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 333 */ { kind: 'if', file, line: 1110, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 334, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 335, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 336, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 3 */ { kind: 'assign', file, line: 337, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 4 */ { kind: 'assign', file, line: 338, column: 5, text: 'granted := false', field: 'granted' },
+  /* 5 */ { kind: 'assign', file, line: 339, column: 5, text: 'active := false', field: 'active' },
+  /* 6 */ { kind: 'assign', file, line: 340, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 7 */ { kind: 'assign', file, line: 341, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 8 */ { kind: 'assign', file, line: 342, column: 5, text: 'complete := false', field: 'complete' },
+  /* 9 */ { kind: 'assign', file, line: 376, column: 5, text: 'become Init', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 377, column: 5, text: 'complete := false', field: 'complete' },
+  /* 11 */ { kind: 'if', file, line: 378, column: 8, text: 'not revoked' },
+  /* 12 */ { kind: 'assign', file, line: 378, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 13 */ { kind: 'if', file, line: 380, column: 8, text: 'active' },
+  /* 14 */ { kind: 'assign', file, line: 388, column: 5, text: 'become Init', field: 'phase' },
+  /* 15 */ { kind: 'when', file, line: 418, column: 10, text: 'config.assisted and peer in config.sites', reason: 'bids are off, or the peer is not a site' },
+  /* 16 */ { kind: 'assign', file, line: 419, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 17 */ { kind: 'assign', file, line: 420, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 18 */ { kind: 'when', file, line: 421, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
+  /* 19 */ { kind: 'when', file, line: 427, column: 10, text: 'not releasing', reason: 'a release is in progress' },
+  /* 20 */ { kind: 'assign', file, line: 428, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 21 */ { kind: 'when', file, line: 444, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
+  /* 22 */ { kind: 'if', file, line: 446, column: 8, text: 'not leaving' },
+  /* 23 */ { kind: 'when', file, line: 451, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 24 */ { kind: 'assign', file, line: 452, column: 5, text: 'granted := grant', field: 'granted' },
+  /* 25 */ { kind: 'if', file, line: 455, column: 8, text: 'grant' },
+  /* 26 */ { kind: 'assign', file, line: 456, column: 7, text: 'active := true', field: 'active' },
+  /* 27 */ { kind: 'assign', file, line: 457, column: 7, text: 'unverified := false', field: 'unverified' },
+  /* 28 */ { kind: 'if', file, line: 460, column: 15, text: 'not config.reports' },
+  /* 29 */ { kind: 'if', file, line: 467, column: 8, text: 'not waitsForStop()' },
+  /* 30 */ { kind: 'assign', file, line: 467, column: 29, text: 'active := false', field: 'active' },
+  /* 31 */ { kind: 'if', file, line: 467, column: 55, text: 'active and not armed(grace)' },
+  /* 32 */ { kind: 'if', file, line: 556, column: 8, text: 'config.inquires and learnsMissedGrants() and isSite()' },
+  /* 33 */ { kind: 'assign', file, line: 572, column: 5, text: 'become Follower', field: 'phase' },
+  /* 34 */ { kind: 'if', file, line: 574, column: 8, text: 'guardsPromisedTerm()' },
+  /* 35 */ { kind: 'assign', file, line: 574, column: 31, text: 'pledged := latest', field: 'pledged' },
+  /* 36 */ { kind: 'if', file, line: 575, column: 8, text: 'source == owner' },
+  /* 37 */ { kind: 'assign', file, line: 576, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 38 */ { kind: 'assign', file, line: 577, column: 5, text: 'term := theirs', field: 'term' },
+  /* 39 */ { kind: 'assign', file, line: 578, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 40 */ { kind: 'if', file, line: 580, column: 8, text: 'granted' },
+  /* 41 */ { kind: 'assign', file, line: 581, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 42 */ { kind: 'assign', file, line: 588, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 43 */ { kind: 'assign', file, line: 589, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 44 */ { kind: 'assign', file, line: 590, column: 5, text: 'asked := None', field: 'asked' },
+  /* 45 */ { kind: 'assign', file, line: 591, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 46 */ { kind: 'assign', file, line: 592, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 47 */ { kind: 'assign', file, line: 593, column: 5, text: 'forced := false', field: 'forced' },
+  /* 48 */ { kind: 'assign', file, line: 594, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 49 */ { kind: 'assign', file, line: 595, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 50 */ { kind: 'assign', file, line: 596, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 51 */ { kind: 'assign', file, line: 597, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 52 */ { kind: 'assign', file, line: 598, column: 5, text: 'former := None', field: 'former' },
+  /* 53 */ { kind: 'assign', file, line: 599, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 54 */ { kind: 'assign', file, line: 600, column: 5, text: 'released := None', field: 'released' },
+  /* 55 */ { kind: 'assign', file, line: 601, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 56 */ { kind: 'assign', file, line: 629, column: 5, text: 'committed := term', field: 'committed' },
+  /* 57 */ { kind: 'assign', file, line: 630, column: 5, text: 'become Follower', field: 'phase' },
+  /* 58 */ { kind: 'assign', file, line: 632, column: 5, text: 'vacant := tracksVacancy()', field: 'vacant' },
+  /* 59 */ { kind: 'when', file, line: 633, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 60 */ { kind: 'assign', file, line: 635, column: 5, text: 'reason := why', field: 'reason' },
+  /* 61 */ { kind: 'if', file, line: 636, column: 8, text: 'electsEarly() and last != Some(self)' },
+  /* 62 */ { kind: 'assign', file, line: 636, column: 47, text: 'former := last', field: 'former' },
+  /* 63 */ { kind: 'if', file, line: 638, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 64 */ { kind: 'when', file, line: 646, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
+  /* 65 */ { kind: 'when', file, line: 647, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 66 */ { kind: 'if', file, line: 648, column: 8, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
+  /* 67 */ { kind: 'when', file, line: 649, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 68 */ { kind: 'assign', file, line: 650, column: 7, text: 'reason := why', field: 'reason' },
+  /* 69 */ { kind: 'assign', file, line: 651, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 70 */ { kind: 'assign', file, line: 685, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 71 */ { kind: 'if', file, line: 686, column: 8, text: 'committed >= term' },
+  /* 72 */ { kind: 'assign', file, line: 686, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 73 */ { kind: 'assign', file, line: 687, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
+  /* 74 */ { kind: 'assign', file, line: 688, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 75 */ { kind: 'assign', file, line: 689, column: 5, text: 'leader := None', field: 'leader' },
+  /* 76 */ { kind: 'assign', file, line: 690, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 77 */ { kind: 'assign', file, line: 691, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 78 */ { kind: 'assign', file, line: 692, column: 5, text: 'reason := why', field: 'reason' },
+  /* 79 */ { kind: 'assign', file, line: 701, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 80 */ { kind: 'if', file, line: 702, column: 8, text: 'skipsContestedTerms()' },
+  /* 81 */ { kind: 'assign', file, line: 702, column: 32, text: 'committed := term', field: 'committed' },
+  /* 82 */ { kind: 'assign', file, line: 728, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 83 */ { kind: 'assign', file, line: 729, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 84 */ { kind: 'assign', file, line: 730, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 85 */ { kind: 'if', file, line: 731, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 86 */ { kind: 'assign', file, line: 731, column: 34, text: 'asked := None', field: 'asked' },
+  /* 87 */ { kind: 'assign', file, line: 739, column: 5, text: 'spent := term', field: 'spent' },
+  /* 88 */ { kind: 'assign', file, line: 740, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
+  /* 89 */ { kind: 'if', file, line: 746, column: 8, text: 'newer' },
+  /* 90 */ { kind: 'assign', file, line: 747, column: 7, text: 'term := theirs', field: 'term' },
+  /* 91 */ { kind: 'assign', file, line: 748, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 92 */ { kind: 'assign', file, line: 750, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 93 */ { kind: 'if', file, line: 751, column: 8, text: 'votesOncePerTerm() and theirs > spent and votedFor == Some(peer)' },
+  /* 94 */ { kind: 'if', file, line: 752, column: 8, text: 'not armed(expires)' },
+  /* 95 */ { kind: 'assign', file, line: 753, column: 7, text: 'leader := None', field: 'leader' },
+  /* 96 */ { kind: 'when', file, line: 759, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
+  /* 97 */ { kind: 'when', file, line: 760, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
+  /* 98 */ { kind: 'assign', file, line: 761, column: 5, text: 'become Follower', field: 'phase' },
+  /* 99 */ { kind: 'if', file, line: 763, column: 8, text: 'self in config.sites' },
+  /* 100 */ { kind: 'if', file, line: 854, column: 8, text: 'votesOncePerTerm()' },
+  /* 101 */ { kind: 'assign', file, line: 855, column: 5, text: 'become Leader', field: 'phase' },
+  /* 102 */ { kind: 'assign', file, line: 857, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 103 */ { kind: 'assign', file, line: 858, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 104 */ { kind: 'assign', file, line: 859, column: 5, text: 'committed := term', field: 'committed' },
+  /* 105 */ { kind: 'assign', file, line: 860, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 106 */ { kind: 'if', file, line: 861, column: 8, text: 'not safe' },
+  /* 107 */ { kind: 'if', file, line: 867, column: 8, text: 'timesLeaseFromHeartbeat()' },
+  /* 108 */ { kind: 'assign', file, line: 868, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 109 */ { kind: 'assign', file, line: 869, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 110 */ { kind: 'assign', file, line: 878, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 111 */ { kind: 'assign', file, line: 879, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 112 */ { kind: 'assign', file, line: 880, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 113 */ { kind: 'assign', file, line: 881, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 114 */ { kind: 'assign', file, line: 936, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
+  /* 115 */ { kind: 'assign', file, line: 944, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 116 */ { kind: 'assign', file, line: 945, column: 5, text: 'forced := false', field: 'forced' },
+  /* 117 */ { kind: 'if', file, line: 951, column: 8, text: 'not willing' },
+  /* 118 */ { kind: 'assign', file, line: 951, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 119 */ { kind: 'if', file, line: 952, column: 8, text: 'revoking or leaving or releasing' },
+  /* 120 */ { kind: 'if', file, line: 954, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 121 */ { kind: 'when', file, line: 963, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
+  /* 122 */ { kind: 'when', file, line: 964, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
+  /* 123 */ { kind: 'when', file, line: 965, column: 10, text: 'not timesLeaseFromHeartbeat() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 124 */ { kind: 'if', file, line: 966, column: 8, text: 'not granted' },
+  /* 125 */ { kind: 'assign', file, line: 967, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 126 */ { kind: 'when', file, line: 1011, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 127 */ { kind: 'assign', file, line: 1035, column: 5, text: 'committed := last', field: 'committed' },
+  /* 128 */ { kind: 'assign', file, line: 1036, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 129 */ { kind: 'assign', file, line: 1037, column: 5, text: 'become Init', field: 'phase' },
+  /* 130 */ { kind: 'assign', file, line: 1039, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 131 */ { kind: 'when', file, line: 1061, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 132 */ { kind: 'if', file, line: 1062, column: 8, text: 'retry < config.retries' },
+  /* 133 */ { kind: 'assign', file, line: 1063, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 134 */ { kind: 'assign', file, line: 1067, column: 7, text: 'asked := None', field: 'asked' },
+  /* 135 */ { kind: 'if', file, line: 1069, column: 10, text: 'request == OfHeartbeat' },
+  /* 136 */ { kind: 'if', file, line: 1069, column: 52, text: 'request == OfRevoke and revoking' },
+  /* 137 */ { kind: 'when', file, line: 1107, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 138 */ { kind: 'assign', file, line: 1108, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 139 */ { kind: 'if', file, line: 1122, column: 8, text: 'config.assisted' },
+  /* 140 */ { kind: 'when', file, line: 1150, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 141 */ { kind: 'if', file, line: 1151, column: 8, text: 'granted and config.reports' },
+  /* 142 */ { kind: 'if', file, line: 1153, column: 15, text: 'granted' },
+  /* 143 */ { kind: 'when', file, line: 1161, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 144 */ { kind: 'if', file, line: 1164, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 145 */ { kind: 'if', file, line: 1166, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 146 */ { kind: 'assign', file, line: 1169, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 147 */ { kind: 'if', file, line: 1171, column: 10, text: 'not leaving' },
+  /* 148 */ { kind: 'assign', file, line: 1173, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 149 */ { kind: 'if', file, line: 1176, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 150 */ { kind: 'if', file, line: 1181, column: 8, text: 'revoked and not revokesByMajority()' },
+  /* 151 */ { kind: 'if', file, line: 1186, column: 8, text: 'revoking' },
+  /* 152 */ { kind: 'if', file, line: 1187, column: 8, text: 'revoking and result == Success' },
+  /* 153 */ { kind: 'assign', file, line: 1188, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 154 */ { kind: 'when', file, line: 1193, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 155 */ { kind: 'assign', file, line: 1194, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 156 */ { kind: 'assign', file, line: 1195, column: 5, text: 'retired := true', field: 'retired' },
+  /* 157 */ { kind: 'if', file, line: 310, column: 8, text: 'config.volatile or config.floating' },
+  /* 158 */ { kind: 'when', file, line: 311, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 159 */ { kind: 'if', file, line: 312, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 160 */ { kind: 'assign', file, line: 312, column: 66, text: 'committed := term', field: 'committed' },
+  /* 161 */ { kind: 'if', file, line: 313, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 162 */ { kind: 'assign', file, line: 313, column: 51, text: 'vacant := true', field: 'vacant' },
+  /* 163 */ { kind: 'if', file, line: 314, column: 8, text: 'isBlank()' },
+  /* 164 */ { kind: 'if', file, line: 315, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 165 */ { kind: 'assign', file, line: 315, column: 50, text: 'active := true', field: 'active' },
+  /* 166 */ { kind: 'assign', file, line: 316, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
+  /* 167 */ { kind: 'if', file, line: 317, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 168 */ { kind: 'if', file, line: 318, column: 8, text: 'granted and not revokesOldGrant()' },
+  /* 169 */ { kind: 'if', file, line: 318, column: 68, text: 'active' },
+  /* 170 */ { kind: 'if', file, line: 320, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 171 */ { kind: 'if', file, line: 321, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 172 */ { kind: 'assign', file, line: 323, column: 7, text: 'become Follower', field: 'phase' },
+  /* 173 */ { kind: 'if', file, line: 324, column: 10, text: 'guardsPromisedTerm()' },
+  /* 174 */ { kind: 'assign', file, line: 324, column: 33, text: 'pledged := term', field: 'pledged' },
+  /* 175 */ { kind: 'assign', file, line: 345, column: 16, text: 'complete := true', field: 'complete' },
+  /* 176 */ { kind: 'when', file, line: 348, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
+  /* 177 */ { kind: 'assign', file, line: 349, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 178 */ { kind: 'assign', file, line: 350, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 179 */ { kind: 'assign', file, line: 351, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 180 */ { kind: 'assign', file, line: 352, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 181 */ { kind: 'if', file, line: 353, column: 8, text: 'inUse or revoked' },
+  /* 182 */ { kind: 'assign', file, line: 353, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 183 */ { kind: 'if', file, line: 354, column: 8, text: 'revoked' },
+  /* 184 */ { kind: 'assign', file, line: 355, column: 7, text: 'term := last', field: 'term' },
+  /* 185 */ { kind: 'assign', file, line: 356, column: 7, text: 'committed := last', field: 'committed' },
+  /* 186 */ { kind: 'assign', file, line: 359, column: 5, text: 'active := true', field: 'active' },
+  /* 187 */ { kind: 'if', file, line: 360, column: 8, text: 'principal' },
+  /* 188 */ { kind: 'if', file, line: 361, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 189 */ { kind: 'assign', file, line: 364, column: 7, text: 'granted := true', field: 'granted' },
+  /* 190 */ { kind: 'assign', file, line: 365, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 191 */ { kind: 'if', file, line: 396, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
+  /* 192 */ { kind: 'assign', file, line: 397, column: 5, text: 'offer := newOffer', field: 'offer' },
+  /* 193 */ { kind: 'assign', file, line: 398, column: 5, text: 'value := bid', field: 'value' },
+  /* 194 */ { kind: 'assign', file, line: 399, column: 5, text: 'willing := isWilling', field: 'willing' },
+  /* 195 */ { kind: 'assign', file, line: 400, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 196 */ { kind: 'if', file, line: 401, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 197 */ { kind: 'if', file, line: 403, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 198 */ { kind: 'if', file, line: 406, column: 8, text: 'phase == Leader and not willing' },
+  /* 199 */ { kind: 'when', file, line: 407, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
+  /* 200 */ { kind: 'assign', file, line: 408, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 201 */ { kind: 'if', file, line: 409, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 202 */ { kind: 'if', file, line: 410, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 203 */ { kind: 'if', file, line: 433, column: 8, text: 'leader == None and not armed(again)' },
+  /* 204 */ { kind: 'when', file, line: 439, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
+  /* 205 */ { kind: 'assign', file, line: 440, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 206 */ { kind: 'when', file, line: 471, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 207 */ { kind: 'assign', file, line: 473, column: 21, text: 'active := false', field: 'active' },
+  /* 208 */ { kind: 'if', file, line: 478, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 209 */ { kind: 'assign', file, line: 478, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 210 */ { kind: 'when', file, line: 482, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
+  /* 211 */ { kind: 'assign', file, line: 486, column: 5, text: 'active := false', field: 'active' },
+  /* 212 */ { kind: 'if', file, line: 490, column: 8, text: 'phase != Leader' },
+  /* 213 */ { kind: 'if', file, line: 494, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 214 */ { kind: 'assign', file, line: 495, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 215 */ { kind: 'assign', file, line: 496, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 216 */ { kind: 'assign', file, line: 497, column: 7, text: 'committed := term', field: 'committed' },
+  /* 217 */ { kind: 'assign', file, line: 498, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 218 */ { kind: 'when', file, line: 501, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
+  /* 219 */ { kind: 'assign', file, line: 502, column: 5, text: 'active := true', field: 'active' },
+  /* 220 */ { kind: 'if', file, line: 503, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 221 */ { kind: 'assign', file, line: 506, column: 7, text: 'granted := true', field: 'granted' },
+  /* 222 */ { kind: 'when', file, line: 513, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 223 */ { kind: 'if', file, line: 522, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 224 */ { kind: 'when', file, line: 529, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 225 */ { kind: 'if', file, line: 531, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 226 */ { kind: 'if', file, line: 537, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 227 */ { kind: 'assign', file, line: 538, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 228 */ { kind: 'when', file, line: 542, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
+  /* 229 */ { kind: 'when', file, line: 543, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
+  /* 230 */ { kind: 'where', file, line: 546, column: 23, text: 'one == self' },
+  /* 231 */ { kind: 'when', file, line: 560, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
+  /* 232 */ { kind: 'if', file, line: 615, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
+  /* 233 */ { kind: 'if', file, line: 619, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 234 */ { kind: 'when', file, line: 665, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 235 */ { kind: 'assign', file, line: 666, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 236 */ { kind: 'where', file, line: 669, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 237 */ { kind: 'if', file, line: 671, column: 12, text: 'reason == Admin' },
+  /* 238 */ { kind: 'assign', file, line: 673, column: 11, text: 'forced := false', field: 'forced' },
+  /* 239 */ { kind: 'assign', file, line: 675, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 240 */ { kind: 'if', file, line: 677, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
+  /* 241 */ { kind: 'assign', file, line: 677, column: 81, text: 'leader := None', field: 'leader' },
+  /* 242 */ { kind: 'if', file, line: 678, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 243 */ { kind: 'when', file, line: 706, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 244 */ { kind: 'if', file, line: 710, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 245 */ { kind: 'if', file, line: 715, column: 8, text: 'revoked and outdated' },
+  /* 246 */ { kind: 'if', file, line: 717, column: 15, text: 'owned and not givenAway' },
+  /* 247 */ { kind: 'if', file, line: 719, column: 15, text: 'theirs < term or guardsPromisedTerm() and armed(expires) and theirs <= pledged' },
+  /* 248 */ { kind: 'if', file, line: 721, column: 15, text: 'not armed(hold)' },
+  /* 249 */ { kind: 'when', file, line: 767, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
+  /* 250 */ { kind: 'assign', file, line: 768, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 251 */ { kind: 'if', file, line: 771, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 252 */ { kind: 'assign', file, line: 772, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 253 */ { kind: 'assign', file, line: 773, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 254 */ { kind: 'assign', file, line: 774, column: 7, text: 'committed := term', field: 'committed' },
+  /* 255 */ { kind: 'assign', file, line: 775, column: 7, text: 'become Follower', field: 'phase' },
+  /* 256 */ { kind: 'if', file, line: 777, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 257 */ { kind: 'when', file, line: 786, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 258 */ { kind: 'if', file, line: 795, column: 8, text: '2 * mine() > size(members())' },
+  /* 259 */ { kind: 'if', file, line: 799, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 260 */ { kind: 'assign', file, line: 799, column: 88, text: 'committed := term', field: 'committed' },
+  /* 261 */ { kind: 'assign', file, line: 800, column: 7, text: 'become Follower', field: 'phase' },
+  /* 262 */ { kind: 'assign', file, line: 801, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 263 */ { kind: 'where', file, line: 808, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 264 */ { kind: 'where', file, line: 809, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 265 */ { kind: 'where', file, line: 810, column: 23, text: 'one == self' },
+  /* 266 */ { kind: 'when', file, line: 811, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 267 */ { kind: 'where', file, line: 815, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 268 */ { kind: 'where', file, line: 816, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 269 */ { kind: 'if', file, line: 819, column: 18, text: 'result == YouOutdated' },
+  /* 270 */ { kind: 'assign', file, line: 820, column: 9, text: 'become Init', field: 'phase' },
+  /* 271 */ { kind: 'assign', file, line: 822, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 272 */ { kind: 'assign', file, line: 824, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 273 */ { kind: 'if', file, line: 826, column: 12, text: 'granted' },
+  /* 274 */ { kind: 'assign', file, line: 830, column: 9, text: 'become Follower', field: 'phase' },
+  /* 275 */ { kind: 'assign', file, line: 831, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 276 */ { kind: 'when', file, line: 840, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 277 */ { kind: 'when', file, line: 841, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 278 */ { kind: 'assign', file, line: 843, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 279 */ { kind: 'if', file, line: 897, column: 8, text: 'config.assisted' },
+  /* 280 */ { kind: 'if', file, line: 904, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 281 */ { kind: 'when', file, line: 907, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
+  /* 282 */ { kind: 'when', file, line: 909, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
+  /* 283 */ { kind: 'when', file, line: 910, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 284 */ { kind: 'assign', file, line: 911, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 285 */ { kind: 'if', file, line: 912, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
+  /* 286 */ { kind: 'assign', file, line: 912, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 287 */ { kind: 'assign', file, line: 913, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 288 */ { kind: 'if', file, line: 914, column: 8, text: 'config.sites subset acked' },
+  /* 289 */ { kind: 'if', file, line: 915, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 290 */ { kind: 'assign', file, line: 916, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
+  /* 291 */ { kind: 'if', file, line: 917, column: 10, text: 'isSoleOwner()' },
+  /* 292 */ { kind: 'if', file, line: 917, column: 46, text: 'armed(commit)' },
+  /* 293 */ { kind: 'if', file, line: 918, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 294 */ { kind: 'if', file, line: 920, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 295 */ { kind: 'if', file, line: 923, column: 8, text: 'acked == members()' },
+  /* 296 */ { kind: 'assign', file, line: 924, column: 7, text: 'asked := None', field: 'asked' },
+  /* 297 */ { kind: 'when', file, line: 978, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 298 */ { kind: 'if', file, line: 980, column: 8, text: 'isOver(theirs)' },
+  /* 299 */ { kind: 'if', file, line: 981, column: 10, text: 'catchesUpOnTerm()' },
+  /* 300 */ { kind: 'if', file, line: 982, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
+  /* 301 */ { kind: 'if', file, line: 984, column: 15, text: 'other and theirs < term' },
+  /* 302 */ { kind: 'when', file, line: 993, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 303 */ { kind: 'when', file, line: 994, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
+  /* 304 */ { kind: 'if', file, line: 995, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 305 */ { kind: 'when', file, line: 1016, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 306 */ { kind: 'when', file, line: 1019, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
+  /* 307 */ { kind: 'when', file, line: 1020, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, pledged)', reason: 'the ticket was granted again after that revoke' },
+  /* 308 */ { kind: 'if', file, line: 1021, column: 8, text: 'not revoked' },
+  /* 309 */ { kind: 'if', file, line: 1023, column: 10, text: 'waitsAfterRevoke() and not drained' },
+  /* 310 */ { kind: 'if', file, line: 1024, column: 10, text: 'revoking' },
+  /* 311 */ { kind: 'if', file, line: 1026, column: 8, text: 'ordersByLastOwned()' },
+  /* 312 */ { kind: 'assign', file, line: 1028, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 313 */ { kind: 'if', file, line: 1045, column: 8, text: 'leader == Some(self)' },
+  /* 314 */ { kind: 'if', file, line: 1047, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 315 */ { kind: 'if', file, line: 1050, column: 15, text: 'config.floating and committed < 0' },
+  /* 316 */ { kind: 'if', file, line: 1074, column: 8, text: 'not isSite()' },
+  /* 317 */ { kind: 'if', file, line: 1076, column: 15, text: 'isSilent()' },
+  /* 318 */ { kind: 'if', file, line: 1078, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 319 */ { kind: 'assign', file, line: 1082, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
+  /* 320 */ { kind: 'if', file, line: 1083, column: 10, text: 'immediate' },
+  /* 321 */ { kind: 'if', file, line: 1089, column: 10, text: 'phase != Candidate' },
+  /* 322 */ { kind: 'where', file, line: 1095, column: 15, text: 'isSilent()' },
+  /* 323 */ { kind: 'where', file, line: 1096, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 324 */ { kind: 'where', file, line: 1097, column: 18, text: 'not isSite()' },
+  /* 325 */ { kind: 'where', file, line: 1098, column: 25, text: 'owner != self' },
+  /* 326 */ { kind: 'if', file, line: 1101, column: 12, text: 'revoking' },
+  /* 327 */ { kind: 'where', file, line: 1115, column: 25, text: 'owner != self' },
+  /* 328 */ { kind: 'if', file, line: 1116, column: 15, text: 'mayRelease()' },
+  /* 329 */ { kind: 'when', file, line: 1131, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
+  /* 330 */ { kind: 'if', file, line: 1133, column: 8, text: 'ours and command == ToRevoke' },
+  /* 331 */ { kind: 'if', file, line: 1133, column: 58, text: 'ours and mayRelease()' },
+  /* 332 */ { kind: 'assign', file, line: 1144, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 333 */ { kind: 'if', file, line: 1145, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -3043,7 +3373,7 @@ const rules: Rules<TicketConfig, TicketState> = {
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket/ticket.mu:110 */
+/** spec/ticket/ticket.mu:144 */
 export const Ticket: Machine<TicketConfig, TicketState, {
   hears: Resume
     | Standing
@@ -3081,7 +3411,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket/ticket',
-  hash: '5d0410bd468d8bad4fd5384d29d3ecd55c8b1b1208eb802263c25f18d45fd32c',
+  hash: '545527e30900ca780a9f2641e19090afe14975c3649e0d658dc97d567ba91807',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

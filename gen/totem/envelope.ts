@@ -32,21 +32,31 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 /**
- * Sessions between the nodes of a cluster whose datagrams are sealed (authenticated and encrypted): who is challenged, when a
- * session is proved, what is admitted. Cryptography is the host's: a datagram comes here as what its tag vouches for.
+ * Replay protection for datagrams that are encrypted and authenticated (*sealed*, as in AEAD interfaces). The machine decides when to
+ * challenge a peer and which datagrams to admit. The host does the cryptography, and passes in the authenticated content of each
+ * datagram: a `Hello` of the handshake, or `Data`.
  *
- * A node draws a session number when it starts. Two nodes prove theirs to each other with challenges, and what one sends
- * to the other is sealed for both sessions: nothing of an earlier life of its receiver is ever admitted, nothing of an
- * earlier life of its sender once a later one is proved, and no clocks are needed. Within a session a window of counters
- * refuses what comes twice, and no counter is used twice under one key.
+ * A normal run:
+ *
+ * 1. At process start a node draws a random session number.
+ * 2. The first `Outgoing` for a peer sends a `Hello` with a random challenge. The peer answers it and adds its own challenge.
+ * 3. A correct answer proves the peer's session (`SessionProved`). The protocol needs no clocks.
+ * 4. Data is then sealed for both session numbers and a counter. The receiver checks the counter against a sliding window.
+ *
+ * Invariants, checked in `Envelope2`, `Envelope2Reboot`, `Envelope2Rekey` and `Envelope3` (totem/models/envelope):
+ *
+ * - No datagram is admitted twice (`once`), and no counter is used twice under one key (`counterOnce`).
+ * - No datagram for an earlier incarnation of the receiver is admitted (`ofThisLife`).
+ * - No datagram from an earlier incarnation of the sender is admitted once a later one is proved (`ofItsLatest`, `onwards`).
+ * - Liveness, in `EnvelopeHeals`: both nodes eventually prove their current sessions (`acquainted`).
  */
 
 const file = 'spec/totem/envelope.mu'
 const { int, itemAt, range, valueAt } = partialOps(file)
 
 /**
- * What a datagram of data is sealed for: the key by its id, the two nodes, the session of each, and the sender's counter.
- * (spec/totem/envelope.mu:13)
+ * The values that a data datagram is bound to: the key id, both nodes, both sessions, and the sender's counter.
+ * (spec/totem/envelope.mu:23)
  */
 export type Sealed = Rec & {
   readonly key: number
@@ -58,8 +68,8 @@ export type Sealed = Rec & {
 }
 
 /**
- * What the tag of a datagram vouches for. `Data` is of nothing where it does not open between the session that its sender
- * proved last and ours; `Garbled` has neither the form nor the tag of anything. (spec/totem/envelope.mu:17)
+ * The authenticated content of a datagram. `Data` holds None if it does not decrypt under the sender's last proved session and this
+ * node's session. `Garbled` is malformed or has an invalid tag. (spec/totem/envelope.mu:27)
  */
 export type Content =
   | Rec & {
@@ -72,26 +82,29 @@ export type Content =
   | Rec & { readonly kind: 'Data'; readonly of: Sealed | null }
   | Rec & { readonly kind: 'Garbled' }
 
-/** Why a datagram goes no further. A greeting did all it came for. (spec/totem/envelope.mu:20) */
+/**
+ * The reason why a datagram is not passed up. `Greeting` is no error: the handshake has consumed the datagram.
+ * (spec/totem/envelope.mu:30)
+ */
 export type Reason = 'Greeting' | 'UnknownKey' | 'NotAuthentic' | 'SentAgain' | 'NotOfASession'
 
 /**
- * What a drawn number is for: the session of this life, or a challenge for a peer, whose own is answered with it.
- * (spec/totem/envelope.mu:23)
+ * The use of a random number: this incarnation's session, or a challenge for a peer. `answer` is the peer's own challenge, if any.
+ * (spec/totem/envelope.mu:33)
  */
 export type Purpose =
   | Rec & { readonly kind: 'Session' }
   | Rec & { readonly kind: 'Challenge'; readonly peer: NodeId; readonly answer: string | null }
 
 /**
- * Down: something is to be sealed for a peer. `Seal` says how; until the peer has proved its session nothing does.
- * (spec/totem/envelope.mu:26)
+ * Down: the host has data for a peer. `Seal` follows, unless the peer has not proved its session yet.
+ * (spec/totem/envelope.mu:36)
  */
 export type Outgoing = Rec & { readonly kind: 'Outgoing'; readonly receiver: NodeId }
 
 /**
- * Up: a datagram that says to be of this sender and this key. It is `Admitted` or `Dropped`.
- * (spec/totem/envelope.mu:28)
+ * Up: a datagram that claims this sender and key. `Admitted` or `Dropped` follows.
+ * (spec/totem/envelope.mu:38)
  */
 export type Arrived = Rec & {
   readonly kind: 'Arrived'
@@ -100,16 +113,16 @@ export type Arrived = Rec & {
   readonly content: Content
 }
 
-/** From now on these keys, by id: the first to seal with, all to open with. (spec/totem/envelope.mu:30) */
+/** Replaces the key ids. The first key encrypts, and all keys decrypt. (spec/totem/envelope.mu:40) */
 export type Rekey = Rec & { readonly kind: 'Rekey'; readonly keys: List<number> }
 
-/** Out: a number is needed that was never drawn before; it comes as `Drawn`. (spec/totem/envelope.mu:32) */
+/** Output: asks the host for a fresh random number, which arrives as `Drawn`. (spec/totem/envelope.mu:42) */
 export type Draw = Rec & { readonly kind: 'Draw'; readonly purpose: Purpose }
 
-/** spec/totem/envelope.mu:33 */
+/** spec/totem/envelope.mu:43 */
 export type Drawn = Rec & { readonly kind: 'Drawn'; readonly purpose: Purpose; readonly value: string }
 
-/** Out: a greeting goes to a peer. (spec/totem/envelope.mu:35) */
+/** Output: the host must send a `Hello` to a peer. (spec/totem/envelope.mu:45) */
 export type Greet = Rec & {
   readonly kind: 'Greet'
   readonly key: number
@@ -119,21 +132,21 @@ export type Greet = Rec & {
   readonly answer: string | null
 }
 
-/** Out: what is to go out is sealed for this. (spec/totem/envelope.mu:37) */
+/** Output: the host must seal the outgoing data with these values. (spec/totem/envelope.mu:47) */
 export type Seal = Rec & { readonly kind: 'Seal'; readonly of: Sealed }
 
-/** spec/totem/envelope.mu:38 */
+/** spec/totem/envelope.mu:48 */
 export type Admitted = Rec & { readonly kind: 'Admitted'; readonly of: Sealed }
 
-/** spec/totem/envelope.mu:39 */
+/** spec/totem/envelope.mu:49 */
 export type Dropped = Rec & { readonly kind: 'Dropped'; readonly reason: Reason }
 
-/** Out: a peer proved a session that it had not proved before. (spec/totem/envelope.mu:41) */
+/** Out: a peer proved a session that it had not proved before. (spec/totem/envelope.mu:51) */
 export type Acquainted = Rec & { readonly kind: 'Acquainted'; readonly peer: NodeId; readonly session: string }
 
 /**
- * Which counters of a sender are new: a sliding window (RFC 4303, section 3.4.3). What came so far: `highest`, and of those
- * below it all that the window still tells, but for the `missing`. (spec/totem/envelope.mu:45)
+ * A sliding anti-replay window (RFC 4303, section 3.4.3). `highest` is the highest counter received, and `missing` lists the lower
+ * ones in the window that were not received. (spec/totem/envelope.mu:55)
  */
 export type Window = Rec & { readonly highest: number; readonly missing: List<number> }
 
@@ -298,43 +311,43 @@ const Greet$ = maker<Greet>('kind', 'key', 'receiver', 'session', 'challenge', '
 const Acquainted$ = maker<Acquainted>('kind', 'peer', 'session')
 const Admitted$ = maker<Admitted>('kind', 'of')
 
-/** Nothing came. Counters begin at 1. */
+/** The empty window. Counters begin at 1. */
 export const unused: Window = Window$({ highest: 0, missing: List.of<number>() })
 
 /**
- * True for a counter that did not come yet; false for one that did, and for one that is `width` or more behind the
- * highest: of those nobody can tell. (spec/totem/envelope.mu:52)
+ * Tests whether a counter is new. A counter that is `width` or more below the highest is refused, since it may be a replay.
+ * (spec/totem/envelope.mu:61)
  */
 export function admits(window: Window, width: number, counter: number): boolean {
   if (counter > window.highest) {
     return true
   }
-  return counter > int(window.highest - width, '54:20') && includes(window.missing, counter)
+  return counter > int(window.highest - width, '63:20') && includes(window.missing, counter)
 }
 
 /**
- * The window after a counter that it admits. Fewer than twice `width` are missing: those that `admits` leaves out all the
- * same go when there are many. (spec/totem/envelope.mu:59)
+ * Records an admitted counter. Counters that have left the window are pruned only when `missing` has reached `width` entries, so the
+ * list stays shorter than twice `width`. (spec/totem/envelope.mu:68)
  */
 export function after(window: Window, width: number, counter: number): Window {
   const missing = window.missing
   if (counter < window.highest) {
     return alter(window, { missing: new List<number>(missing.items.filter(n => n !== counter)) })
   }
-  if (counter === int(window.highest + 1, '65:17')) {
+  if (counter === int(window.highest + 1, '74:17')) {
     return alter(window, { highest: counter })
   }
   const kept = size(missing) < width
     ? missing
-    : new List<number>(missing.items.filter(n2 => n2 > int(counter - width, '66:87')))
+    : new List<number>(missing.items.filter(n2 => n2 > int(counter - width, '75:87')))
   return Window$({
     highest: counter,
     missing: concat(
       kept,
       range(
-        int(Math.max(window.highest, int(counter - width, '67:72')) + 1, '67:52'),
-        int(counter - 1, '67:96'),
-        '67:51',
+        int(Math.max(window.highest, int(counter - width, '76:72')) + 1, '76:52'),
+        int(counter - 1, '76:96'),
+        '76:51',
       ),
     ),
   })
@@ -343,12 +356,12 @@ export function after(window: Window, width: number, counter: number): Window {
 export type SessionsPhase = 'Starting' | 'Running'
 
 export interface SessionsConfig {
-  /** Whom to speak to, beside ourselves; others are not answered. */
+  /** The nodes to communicate with. Other senders get no answer. */
   readonly peers: SortedSet<NodeId>
   readonly keys: List<number>
-  /** A greeting of our own to one peer goes out no more often. */
+  /** The shortest interval between two unsolicited `Hello`s to one peer. */
   readonly patience: number
-  /** How far behind the highest counter one may be and still be told from one that was here before. */
+  /** The size of the anti-replay window. */
   readonly width: number
 }
 
@@ -356,10 +369,10 @@ export interface SessionsState {
   readonly phase: SessionsPhase
   readonly keys: List<number>
   readonly session: string
-  /** By peer: the session that it proved last, and what it has to answer to prove one. */
+  /** By peer: the session that it proved last, and the challenge that it must answer to prove one. */
   readonly proved: SortedMap<NodeId, string>
   readonly challenges: SortedMap<NodeId, string>
-  /** By peer: the last counter sealed for its session, and those that came from it. */
+  /** By peer: the last counter sent in its session, and the window of the counters received from it. */
   readonly sent: SortedMap<NodeId, number>
   readonly windows: SortedMap<NodeId, Window>
   readonly armed: SortedSet<Named>
@@ -451,20 +464,20 @@ function react(name: string, phase: SessionsPhase): Reaction<SessionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/envelope.mu:100 */
+/** spec/totem/envelope.mu:109 */
 function onStart(x: SessionsWork): void {
   x.emit(Draw$({ kind: 'Draw', purpose: Session$({ kind: 'Session' }) }))
 }
 
-/** spec/totem/envelope.mu:101 */
+/** spec/totem/envelope.mu:110 */
 function onDrawnInStarting(x: SessionsWork, { purpose, value }: Drawn): void {
   const { state } = x
-  if (!x.asked(13, purpose.kind === 'Session')) return x.refuse(13) // nobody was challenged yet
+  if (!x.asked(13, purpose.kind === 'Session')) return x.refuse(13) // no challenge is drawn before the session
   x.become(14, 'Running')
   state.session = x.wrote(15, value)
 }
 
-/** spec/totem/envelope.mu:106 */
+/** spec/totem/envelope.mu:115 */
 function onDrawnInRunning(x: SessionsWork, { purpose, value }: Drawn): void {
   const { state } = x
   if (purpose.kind === 'Session') {
@@ -476,13 +489,13 @@ function onDrawnInRunning(x: SessionsWork, { purpose, value }: Drawn): void {
   }
 }
 
-/** spec/totem/envelope.mu:116 */
+/** spec/totem/envelope.mu:125 */
 function onRekey(x: SessionsWork, { keys: next }: Rekey): void {
   const { state } = x
   state.keys = x.wrote(17, next)
 }
 
-/** spec/totem/envelope.mu:158 */
+/** spec/totem/envelope.mu:167 */
 function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   const { self, state } = x
   if (!x.asked(18, isPeer(x, peer))) return x.refuse(18) // no peer
@@ -491,12 +504,12 @@ function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   if (theirs === null) {
     knock(x, peer)
   } else {
-    const counter = int(valueAt(state.sent, peer, '164:23') + 1, '164:23')
+    const counter = int(valueAt(state.sent, peer, '173:23') + 1, '173:23')
     state.sent = x.wrote(20, put(state.sent, peer, counter))
     x.emit(Seal$({
       kind: 'Seal',
       of: Sealed$({
-        key: itemAt(state.keys, 0, '166:35'),
+        key: itemAt(state.keys, 0, '175:35'),
         sender: self,
         receiver: peer,
         sending: state.session,
@@ -507,7 +520,7 @@ function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   }
 }
 
-/** spec/totem/envelope.mu:171 */
+/** spec/totem/envelope.mu:180 */
 function onArrivedInRunning(x: SessionsWork, { sender, key, content }: Arrived): void {
   const { self, state } = x
   if (x.asked(21, !includes(state.keys, key))) {
@@ -537,14 +550,14 @@ function onArrivedInRunning(x: SessionsWork, { sender, key, content }: Arrived):
   }
 }
 
-/** spec/totem/envelope.mu:188 */
+/** spec/totem/envelope.mu:197 */
 function onArrivedInStarting(x: SessionsWork): void {
   x.emit(Dropped$({ kind: 'Dropped', reason: 'NotOfASession' }))
 }
 
 /**
- * One that answers, or asks, or both. A challenge stays until it is answered: it is repeated, and no other one is drawn.
- * (spec/totem/envelope.mu:123)
+ * Sends a `Hello` with an answer, a challenge (if `asks`) or both. The same challenge is repeated until it is answered.
+ * (spec/totem/envelope.mu:132)
  */
 function greet(x: SessionsWork, peer: NodeId, answer: string | null, asks: boolean): void {
   const { state } = x
@@ -560,15 +573,18 @@ function greet(x: SessionsWork, peer: NodeId, answer: string | null, asks: boole
   } else {}
 }
 
-/** Nobody can make us send more than we are sent. (spec/totem/envelope.mu:134) */
+/**
+ * Sends an unsolicited challenge. The rate limit keeps forged datagrams from causing a flood of them.
+ * (spec/totem/envelope.mu:143)
+ */
 function knock(x: SessionsWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(2, !has(state.armed, patience(peer)))) return // it was greeted just now
+  if (!x.asked(2, !has(state.armed, patience(peer)))) return // the peer was challenged too recently
   x.arm(patience(peer), config.patience)
   greet(x, peer, null, true)
 }
 
-/** spec/totem/envelope.mu:141 */
+/** spec/totem/envelope.mu:150 */
 function acquaint(
   x: SessionsWork,
   peer: NodeId,
@@ -591,7 +607,7 @@ function acquaint(
   }
 }
 
-/** spec/totem/envelope.mu:190 */
+/** spec/totem/envelope.mu:199 */
 function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): void {
   const { self, state } = x
   const theirs = get(state.proved, peer)
@@ -622,10 +638,10 @@ function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): 
   }
 }
 
-/** Only what is authentic moves the window. (spec/totem/envelope.mu:214) */
+/** Only an authenticated datagram advances the window. (spec/totem/envelope.mu:223) */
 function takeOfSessions(x: SessionsWork, of2: Sealed): void {
   const { config, state } = x
-  const window = valueAt(state.windows, of2.sender, '215:18')
+  const window = valueAt(state.windows, of2.sender, '224:18')
   if (x.asked(11, admits(window, config.width, of2.counter))) {
     const key = of2.sender
     state.windows = x.wrote(12, put(state.windows, key, after(window, config.width, of2.counter)))
@@ -635,7 +651,7 @@ function takeOfSessions(x: SessionsWork, of2: Sealed): void {
   }
 }
 
-/** spec/totem/envelope.mu:98 */
+/** spec/totem/envelope.mu:107 */
 function isPeer({ config, self }: SessionsGiven, n: NodeId): boolean {
   return has(config.peers, n) && n !== self
 }
@@ -652,35 +668,35 @@ const settings: Settings<SessionsConfig> = {
     width: () => 1024,
   },
   requires: [
-    { holds: ({ config }) => config.width >= 1, reason: 'the window must have room for one counter' },
+    { holds: ({ config }) => config.width >= 1, reason: 'the window must hold at least one counter' },
   ],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 124, column: 10, text: 'first(keys) is Some(key)', reason: 'there is no key to greet with' },
-  /* 1 */ { kind: 'if', file, line: 125, column: 8, text: 'asks and peer not in challenges' },
-  /* 2 */ { kind: 'when', file, line: 135, column: 10, text: 'not armed(patience(peer))', reason: 'it was greeted just now' },
-  /* 3 */ { kind: 'if', file, line: 142, column: 8, text: 'answer is Some(_) and answer == get(challenges, peer)' },
-  /* 4 */ { kind: 'assign', file, line: 144, column: 7, text: 'challenges := challenges - { peer }', field: 'challenges' },
-  /* 5 */ { kind: 'if', file, line: 146, column: 10, text: 'get(proved, peer) != Some(theirs)' },
-  /* 6 */ { kind: 'assign', file, line: 147, column: 9, text: 'proved[peer] := theirs', field: 'proved' },
-  /* 7 */ { kind: 'assign', file, line: 148, column: 9, text: 'sent[peer] := 0', field: 'sent' },
-  /* 8 */ { kind: 'assign', file, line: 149, column: 9, text: 'windows[peer] := unused', field: 'windows' },
-  /* 9 */ { kind: 'if', file, line: 153, column: 8, text: 'challenge is Some(_)' },
-  /* 10 */ { kind: 'where', file, line: 198, column: 26, text: 'of.key == key and of.sender == peer and of.receiver == self and of.sending == theirs and of.receiving == session' },
-  /* 11 */ { kind: 'if', file, line: 216, column: 8, text: 'admits(window, config.width, of.counter)' },
-  /* 12 */ { kind: 'assign', file, line: 217, column: 7, text: 'windows[of.sender] := after(window, config.width, of.counter)', field: 'windows' },
-  /* 13 */ { kind: 'when', file, line: 102, column: 10, text: 'purpose is Session', reason: 'nobody was challenged yet' },
-  /* 14 */ { kind: 'assign', file, line: 103, column: 5, text: 'become Running', field: 'phase' },
-  /* 15 */ { kind: 'assign', file, line: 104, column: 5, text: 'session := value', field: 'session' },
-  /* 16 */ { kind: 'assign', file, line: 110, column: 9, text: 'challenges[peer] := value', field: 'challenges' },
-  /* 17 */ { kind: 'assign', file, line: 116, column: 26, text: 'keys := next', field: 'keys' },
-  /* 18 */ { kind: 'when', file, line: 159, column: 10, text: 'isPeer(peer)', reason: 'no peer' },
-  /* 19 */ { kind: 'when', file, line: 160, column: 10, text: 'keys != []', reason: 'there is no key to seal with' },
-  /* 20 */ { kind: 'assign', file, line: 165, column: 9, text: 'sent[peer] := counter', field: 'sent' },
-  /* 21 */ { kind: 'if', file, line: 172, column: 8, text: 'key not in keys' },
-  /* 22 */ { kind: 'if', file, line: 174, column: 15, text: 'not isPeer(sender)' },
-  /* 23 */ { kind: 'where', file, line: 178, column: 58, text: 'receiver == self' },
+  /* 0 */ { kind: 'when', file, line: 133, column: 10, text: 'first(keys) is Some(key)', reason: 'there is no key to greet with' },
+  /* 1 */ { kind: 'if', file, line: 134, column: 8, text: 'asks and peer not in challenges' },
+  /* 2 */ { kind: 'when', file, line: 144, column: 10, text: 'not armed(patience(peer))', reason: 'the peer was challenged too recently' },
+  /* 3 */ { kind: 'if', file, line: 151, column: 8, text: 'answer is Some(_) and answer == get(challenges, peer)' },
+  /* 4 */ { kind: 'assign', file, line: 153, column: 7, text: 'challenges := challenges - { peer }', field: 'challenges' },
+  /* 5 */ { kind: 'if', file, line: 155, column: 10, text: 'get(proved, peer) != Some(theirs)' },
+  /* 6 */ { kind: 'assign', file, line: 156, column: 9, text: 'proved[peer] := theirs', field: 'proved' },
+  /* 7 */ { kind: 'assign', file, line: 157, column: 9, text: 'sent[peer] := 0', field: 'sent' },
+  /* 8 */ { kind: 'assign', file, line: 158, column: 9, text: 'windows[peer] := unused', field: 'windows' },
+  /* 9 */ { kind: 'if', file, line: 162, column: 8, text: 'challenge is Some(_)' },
+  /* 10 */ { kind: 'where', file, line: 207, column: 26, text: 'of.key == key and of.sender == peer and of.receiver == self and of.sending == theirs and of.receiving == session' },
+  /* 11 */ { kind: 'if', file, line: 225, column: 8, text: 'admits(window, config.width, of.counter)' },
+  /* 12 */ { kind: 'assign', file, line: 226, column: 7, text: 'windows[of.sender] := after(window, config.width, of.counter)', field: 'windows' },
+  /* 13 */ { kind: 'when', file, line: 111, column: 10, text: 'purpose is Session', reason: 'no challenge is drawn before the session' },
+  /* 14 */ { kind: 'assign', file, line: 112, column: 5, text: 'become Running', field: 'phase' },
+  /* 15 */ { kind: 'assign', file, line: 113, column: 5, text: 'session := value', field: 'session' },
+  /* 16 */ { kind: 'assign', file, line: 119, column: 9, text: 'challenges[peer] := value', field: 'challenges' },
+  /* 17 */ { kind: 'assign', file, line: 125, column: 26, text: 'keys := next', field: 'keys' },
+  /* 18 */ { kind: 'when', file, line: 168, column: 10, text: 'isPeer(peer)', reason: 'no peer' },
+  /* 19 */ { kind: 'when', file, line: 169, column: 10, text: 'keys != []', reason: 'there is no key to seal with' },
+  /* 20 */ { kind: 'assign', file, line: 174, column: 9, text: 'sent[peer] := counter', field: 'sent' },
+  /* 21 */ { kind: 'if', file, line: 181, column: 8, text: 'key not in keys' },
+  /* 22 */ { kind: 'if', file, line: 183, column: 15, text: 'not isPeer(sender)' },
+  /* 23 */ { kind: 'where', file, line: 187, column: 58, text: 'receiver == self' },
 ]
 
 const rules: Rules<SessionsConfig, SessionsState> = {
@@ -717,7 +733,7 @@ const rules: Rules<SessionsConfig, SessionsState> = {
   draft: (before, write) => produce<SessionsState, Open<SessionsState>>(before, write),
 }
 
-/** spec/totem/envelope.mu:70 */
+/** spec/totem/envelope.mu:79 */
 export const Sessions: Machine<SessionsConfig, SessionsState, {
   hears: Drawn | Rekey | Outgoing | Arrived,
   emits: Draw | Greet | Acquainted | Dropped | Admitted | Seal,
@@ -726,7 +742,7 @@ export const Sessions: Machine<SessionsConfig, SessionsState, {
   kind: 'machine',
   name: 'Sessions',
   module: 'totem/envelope',
-  hash: '2ae12039d5f493d5768b254f9c95ca3b227d363b01c2e4abfe7c9457fbd845c0',
+  hash: 'd66a749440876afa430f8a8eb9ef5d245f25bf36d0593bade3b683939f1fd722',
   config: settings.fields,
   phases: ['Starting', 'Running'],
   state: rules.state,

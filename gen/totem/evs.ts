@@ -65,26 +65,54 @@ import {
 } from '../totem/types.ts'
 
 /**
- * Totem single ring (EVS) as corosync 3.1 speaks it: one ring of processors, one order of messages.
+ * The Totem single-ring protocol of corosync 3.1. It agrees on a membership (a *ring*) and delivers multicasts in one total order,
+ * with extended virtual synchrony (EVS). Where corosync differs from the paper (Amir, Moser, Melliar-Smith, Agarwal, Ciarfella: "The
+ * Totem Single-Ring Ordering and Membership Protocol", 1995), this machine follows corosync. The exception is safe delivery (`safe`),
+ * whose flag corosync transmits but ignores.
  *
- * Gather agrees on the candidates, Commit carries a token twice around them, Recovery passes on what the old ring still
- * owes its members, and Operational numbers, sends and delivers. Where the protocol of the papers (Amir, Moser,
- * Melliar-Smith, Agarwal, Ciarfella: "The Totem Single-Ring Ordering and Membership Protocol", 1995) and corosync
- * differ, this is corosync; `safe` is the exception, which corosync carries and ignores.
+ * Messages (`totem/evs/messages`). `Token` circulates and grants the right to send, and `Mcast` carries a numbered message. `Join`
+ * proposes a membership, and `CommitToken` confirms it. `MergeDetect` announces a ring to other partitions. `HoldCancel` asks the
+ * representative (the member with the lowest id) to release an idle token. The layer above uses the signals of `totem/types`.
  *
- * Left out: the pause timer (a host that was stopped drains its socket; the host's affair), the interface check and the
- * heartbeat (off by default), `sequence numbers that wrap` (a ring ends long before 2^31 messages), the five seconds of
- * random delay before a join (`send_join`, 0 by default), and the opposite byte order inside of stored messages. Meant
- * differently: a multicast of the ring that is being formed is dropped in Commit, where corosync would put it among
- * those of the old ring; no sender can have sent it. And, but for `answersStaleJoins`, two joins are not answered that
- * corosync answers, since answering them may livelock (src/docs/check/findings.md): one that tells nothing
- * new, as its accusations are of another ring, and one that accuses us of what was before our ring.
+ * A normal run:
+ *
+ * 1. Gather (`totem/evs/gather`). Each node sends `Join` with its sets `proc` and `failed`, until all candidates send the same sets.
+ * 2. Commit (`totem/evs/commit`). The representative sends a `CommitToken` around the candidates. Each stores the new ring sequence
+ * number and adds the state of its old ring. The second rotation shows all entries to all members.
+ * 3. Recovery (`totem/evs/recovery`). Members of the same old ring retransmit the messages that some of them lack. Each then delivers
+ * the old ring's remaining messages, the transitional configuration and the regular configuration.
+ * 4. Operational (this file and `totem/evs/delivery`). The token holder retransmits requested messages, requests its own missing
+ * ones, and numbers and sends new ones. Every member delivers messages in the order of their numbers.
+ * 5. Token loss, a join or a message from another ring starts Gather again.
+ *
+ * Invariants, with their property names and some of the models in totem/models that check them:
+ *
+ * - A ring id has one membership, and a node's ring sequence numbers rise, even across crashes: `sameMembers` and `rises`, in `Evs2`,
+ * `Evs2Crash` and `Evs2Split`.
+ * - Members deliver each message at most once and in order. Members that move to the next ring together have delivered the same
+ * messages: `once`, `ordered` and `atomic`, in `Order2`, `OrderSplit` and `Formed3Crash`.
+ * - A message is released only when every member has received it: `releasedByAll`, in all models derived from `RingRules`.
+ * - Connected nodes form one ring soon after the last fault: `formsSoon` and `settles`, in the simulations `Steps` and `Storm`.
+ *
+ * The *aru* ("all received up to") is the highest sequence number up to which a node has every message. A *visit* is one receipt of
+ * the token, and the *hop* counts how often the token has been forwarded (corosync's `token_seq`).
+ *
+ * Not modelled: the pause timer (a host that was suspended drains its socket itself), the interface check, the heartbeat (off by
+ * default), wrapping sequence numbers (a ring ends long before 2^31 messages), the random delay before a join (`send_join`, 0 by
+ * default), and the opposite byte order inside stored messages.
+ *
+ * Deliberate differences from corosync:
+ *
+ * - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
+ * - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
+ * (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
+ * but predates its ring.
  */
 
 const file = 'spec/totem/evs.mu'
 const { div, int, itemAt, max, maxOf, min, mod, range, round, valueAt, within } = partialOps(file)
 
-/** Why Gather was entered, in the order of upstream's numbers. (spec/totem/evs.mu:19) */
+/** The reason for entering Gather, in the order of corosync's numbers. (spec/totem/evs.mu:47) */
 export type Cause =
   | 'ConsensusTimeout'
   | 'TokenLostInOperational'
@@ -102,10 +130,13 @@ export type Cause =
   | 'JoinInRecovery'
   | 'InterfaceUp'
 
-/** A request for a multicast that was not received. (spec/totem/evs.mu:37) */
+/** A retransmission request for one multicast. (spec/totem/evs.mu:65) */
 export type Missing = Rec & { readonly ring: Ring; readonly seq: number }
 
-/** What one member brings from its old ring. (spec/totem/evs.mu:39) */
+/**
+ * One member's entry in the commit token: its old ring, its aru and last delivered message there, and whether it has received all of
+ * that ring's messages. (spec/totem/evs.mu:68)
+ */
 export type Entry = Rec & {
   readonly oldRing: Ring
   readonly aru: number
@@ -113,7 +144,12 @@ export type Entry = Rec & {
   readonly received: boolean
 }
 
-/** The ring token. `aru` starts at -1, below every sequence number. (spec/totem/evs.mu:42) */
+/**
+ * The regular token. `seq` is the highest sequence number assigned. `aru` starts at -1, below every sequence number, and `aruBy` is
+ * the member that set it below `seq`. `missing` lists the retransmission requests. `fcc` (flow control count) counts the messages
+ * sent in the last rotation, and `backlog` those still queued. `moreOld` is corosync's `retrans_flg`: a member still has messages of
+ * an old ring to retransmit. (spec/totem/evs.mu:74)
+ */
 export type Token = Rec & {
   readonly kind: 'Token'
   readonly ring: Ring
@@ -127,10 +163,13 @@ export type Token = Rec & {
   readonly moreOld: boolean
 }
 
-/** A numbered message. Whoever sends it again sends it unchanged. (spec/totem/evs.mu:54) */
+/** A numbered message. A retransmission is identical to the original. (spec/totem/evs.mu:86) */
 export type Mcast = Rec & { readonly kind: 'Mcast'; readonly of: Mcasted }
 
-/** spec/totem/evs.mu:55 */
+/**
+ * A proposed membership: the nodes that the sender knows (`proc`), and those among them that it considers failed.
+ * (spec/totem/evs.mu:88)
+ */
 export type Join = Rec & {
   readonly kind: 'Join'
   readonly proc: SortedSet<NodeId>
@@ -139,7 +178,10 @@ export type Join = Rec & {
   readonly leaving: boolean
 }
 
-/** spec/totem/evs.mu:56 */
+/**
+ * Travels twice around the new ring. `index` counts the members that have added their entry.
+ * (spec/totem/evs.mu:90)
+ */
 export type CommitToken = Rec & {
   readonly kind: 'CommitToken'
   readonly ring: Ring
@@ -150,24 +192,27 @@ export type CommitToken = Rec & {
   readonly index: number
 }
 
-/** spec/totem/evs.mu:57 */
+/** spec/totem/evs.mu:91 */
 export type MergeDetect = Rec & { readonly kind: 'MergeDetect'; readonly ring: Ring }
 
-/** spec/totem/evs.mu:58 */
+/** spec/totem/evs.mu:92 */
 export type HoldCancel = Rec & { readonly kind: 'HoldCancel'; readonly ring: Ring }
 
-/** What is sent again when nothing newer came: one buffer for both tokens. (spec/totem/evs.mu:61) */
+/**
+ * The last token that this node forwarded, regular or commit, which it keeps for retransmission.
+ * (spec/totem/evs.mu:95)
+ */
 export type Saved =
   | Rec & { readonly kind: 'Nothing' }
   | Rec & { readonly kind: 'Ringing'; readonly token: Token }
   | Rec & { readonly kind: 'Forming'; readonly token: CommitToken; readonly next: NodeId }
 
-/** Out: for logs; corosync logs the same. (spec/totem/evs.mu:64) */
+/** Output: the node has entered Gather. corosync logs the same event. (spec/totem/evs.mu:98) */
 export type GatherEntered = Rec & { readonly kind: 'GatherEntered'; readonly cause: Cause }
 
 /**
- * Out: a message got its place in the order of its ring; for monitors, what "send" means.
- * (spec/totem/evs.mu:66)
+ * Output: a message has received its sequence number. Monitors treat this as the send event.
+ * (spec/totem/evs.mu:100)
  */
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly of: Mcasted }
 
@@ -329,15 +374,15 @@ const Old$ = maker<Body>('kind', 'of')
 const Moved$ = maker<Moved>('kind', 'ring', 'members')
 const Installed$ = maker<Installed>('kind', 'ring', 'members')
 
-/** The member after this one, around the ring. (spec/totem/evs.mu:69) */
+/** Returns the member that follows `n` on the ring. (spec/totem/evs.mu:103) */
 export function after(ring: List<NodeId>, n: NodeId): NodeId {
-  return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '69:85')
+  return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '103:85')
 }
 
 export type EvsPhase = 'Gather' | 'Commit' | 'Recovery' | 'Operational'
 
 export interface EvsConfig {
-  /** The nodelist, ourselves included. */
+  /** The nodelist, including this node. */
   readonly peers: SortedSet<NodeId>
   readonly token: number
   readonly tokenRetransmit: number
@@ -345,18 +390,20 @@ export interface EvsConfig {
   readonly join: number
   readonly consensus: number
   readonly merge: number
-  /** Visits of an idle token after which the representative holds it. */
+  /** The representative holds an idle token after this many visits (`seqno_unchanged_const`). */
   readonly seqnoUnchanged: number
-  /** Messages that one visit may send, retransmissions included, and that one rotation may. */
+  /** The most messages per visit (`max_messages`) and per rotation (`window_size`), including retransmissions. */
   readonly maxMessages: number
   readonly window: number
-  /** Visits in which a message is missing until it is asked for. */
+  /** A message is requested once it has been missing for this many visits (`miss_count_const`). */
   readonly missCount: number
-  /** Visits in which our own hole keeps the ring from going on until we give up. */
+  /**
+   * A node leaves the ring once it has kept the token's aru from advancing for more visits than this (`fail_recv_const`).
+   */
   readonly failToReceive: number
   /** A token with requests on it is not held (`cancel_token_hold_on_retransmit`). */
   readonly cancelHoldOnRetransmit: boolean
-  /** Joins that tell nothing new are answered too. corosync does so, and nodes that do may go on for ever. */
+  /** Stale joins are answered too, as in corosync. This can livelock. */
   readonly answersStaleJoins: boolean
   /** Every message is delivered only once every member has it. corosync never does this. */
   readonly safe: boolean
@@ -365,67 +412,75 @@ export interface EvsConfig {
 export interface EvsState {
   readonly phase: EvsPhase
   /**
-   * The sequence of the last ring this node took part in. Without it a node that reboots could mint a ring id twice.
+   * The sequence number of the last ring that this node committed to. It keeps a restarted node from creating a ring id twice.
    */
   readonly stored: number
   readonly ring: Ring
-  /**
-   * The ring last installed and its members; kept until another is installed, through any number of failed attempts.
-   */
+  /** The last installed ring. It and `members` are kept through any number of interrupted membership changes. */
   readonly oldRing: Ring
   readonly oldSaved: boolean
   readonly members: SortedSet<NodeId>
-  /** The highest ring sequence heard of. */
+  /** The highest ring sequence number that this node has seen. */
   readonly heardSeq: number
+  /** The nodes considered for the next ring, and those among them that are considered failed. */
   readonly proc: SortedSet<NodeId>
   readonly failed: SortedSet<NodeId>
   /**
-   * Messages of the installed ring that are not yet released; all up to `aru` are there or were, `high` is the last.
+   * The installed ring's messages that are not yet released. All up to `aru` were received, and `high` is the highest received.
    */
   readonly store: SortedMap<number, Mcasted>
   readonly aru: number
   readonly high: number
   readonly delivered: number
   readonly released: number
-  /** What waits for the token: from services while a ring is synchronised, and from everybody else. */
+  /** Messages that wait for the token: `urgent` holds those of service synchronisation, and `queue` all others. */
   readonly urgent: List<Body>
   readonly queue: List<Body>
-  /** The services are not done with the ring: only what they say is sent. */
+  /** The services are still synchronising on this ring, so only `urgent` is sent. */
   readonly waiting: boolean
   /** How many messages this node has sent, whatever the ring. */
   readonly sentEver: number
-  /** The hop of the last token taken, and the aru that it had. */
+  /** The hop and the aru of the last accepted token, and the sequence number of the last received one. */
   readonly myHop: number
   readonly lastAru: number
   readonly lastSeq: number
-  /** Visits in a row that brought nothing new, as far as anybody asks; and the belief that the token is held. */
+  /**
+   * Counts consecutive visits without a new message, up to just above the threshold. `held`: the token is presumed to be held.
+   */
   readonly unchanged: number
   readonly held: boolean
   readonly saved: Saved
-  /** What of the token's counts is ours: messages sent in the last rotation, and what waited then. */
+  /** This node's contributions to the token's `fcc` and `backlog` at its last visit. */
   readonly sentLast: number
   readonly waitedLast: number
-  /** Visits in a row in which somebody's hole held the ring up. */
+  /** Counts consecutive visits in which a member's missing message kept the token's aru from advancing. */
   readonly stuck: number
   readonly gaveUp: boolean
-  /** By sequence, how often a message was found missing. */
+  /** Counts, for each sequence number, the visits at which the message was missing. */
   readonly missed: SortedMap<number, number>
-  /** All members of the installed ring have everything up to here. */
+  /** All members of the installed ring have every message up to this sequence number. */
   readonly safeUpTo: number
+  /** The nodes whose join had the same `proc` and `failed` as this node. */
   readonly consensus: SortedSet<NodeId>
   readonly joining: List<NodeId>
-  /** What the old ring came to, as it was when this node left it. */
+  /** The values of `aru` and `high` when this node left the old ring. */
   readonly oldAru: number
   readonly oldHigh: number
   readonly received: boolean
   readonly entries: List<Entry>
   readonly originated: boolean
-  /** The new ring's messages, in the place of `store`, and what is still to be passed on of the old ring's. */
+  /**
+   * The new ring's messages, which Recovery keeps apart from `store`, and the old ring's messages that are still to be
+   * retransmitted.
+   */
   readonly fresh: SortedMap<number, Mcasted>
   readonly owed: List<Body>
-  /** We said that there is more to be passed on. */
+  /** This node has set the token's `moreOld`. */
   readonly flagged: boolean
-  /** Visits in a row without more old messages, what the ring had come to then, and visits since all have that. */
+  /**
+   * Count the consecutive visits without `moreOld`, the token's `seq` at the second of them, and the later visits at which the
+   * token's aru has reached that number.
+   */
   readonly quiet: number
   readonly installSeq: number
   readonly rotations: number
@@ -617,7 +672,7 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
       .exhaustive())
     .with('holdToken', () => match<EvsPhase, Reaction<EvsWork>>(phase)
       .with('Recovery', 'Operational', () => x => onHoldToken(x))
-      .with('Gather', 'Commit', () => ignoring('the token it held is gone'))
+      .with('Gather', 'Commit', () => ignoring('the held token belongs to an abandoned ring'))
       .exhaustive())
     .with('resend', () => match<EvsPhase, Reaction<EvsWork>>(phase)
       .with('Commit', 'Recovery', 'Operational', () => x => onResend(x))
@@ -676,42 +731,43 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
 }
 
 /**
- * The ring sequence goes on from what the disk says, plus one, so that a reboot never meets its own old ring.
- * (spec/totem/evs.mu:191)
+ * The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
+ * one. (spec/totem/evs.mu:231)
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '192:34') }))
-  state.heardSeq = x.wrote(122, int(state.stored + 1, '193:17'))
+  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '232:34') }))
+  state.heardSeq = x.wrote(122, int(state.stored + 1, '233:17'))
   enterGather(x, 'InterfaceUp')
 }
 
-/** spec/totem/evs.mu:199 */
+/** spec/totem/evs.mu:239 */
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   noteIdle(x, token.seq)
   if (!x.asked(123, same(token.ring, state.ring))) return x.refuse(123) // a token of another ring
   if (!x.asked(124, token.hop > state.myHop)) return x.refuse(124) // a token seen before
-  if (!x.asked(125, int(token.seq - state.aru, '204:10') < 16384)) return x.refuse(125) // a sequence that cannot be
+  // the token's sequence number is too far ahead
+  if (!x.asked(125, int(token.seq - state.aru, '244:10') < 16384)) return x.refuse(125)
   const before2 = state.lastAru
   state.lastAru = x.wrote(126, token.aru)
   if (x.asked(127, state.phase === 'Operational')) {
     state.safeUpTo = x.wrote(128, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
     release(x, Math.min(token.aru, before2))
   }
-  const waits: number = state.phase === 'Recovery'
+  const queued: number = state.phase === 'Recovery'
     ? size(state.owed)
     : state.waiting ? size(state.urgent) : size(state.queue)
   let t: Token = token
-  let allowed: number = mayTransmit(x, token, waits)
-  const again = new List<number>(
+  let allowed: number = mayTransmit(x, token, queued)
+  const requested = new List<number>(
     token.missing.items.filter(m => same(m.ring, state.ring) && here(x, m.seq)).map(m => m.seq),
   )
-  const resent = take(again, allowed)
+  const resent = take(requested, allowed)
   for (const seq of resent.items) {
     sendAgain(x, seq)
   }
-  allowed = int(allowed - size(resent), '220:16')
+  allowed = int(allowed - size(resent), '260:16')
   const others = new List<Missing>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
@@ -722,23 +778,23 @@ function onToken(x: EvsWork, token: Token): void {
   }
   if (x.asked(
     131,
-    int(int(int(state.released + 16384, '226:8') - allowed, '226:8') - config.window, '226:8') < t.seq,
+    int(int(int(state.released + 16384, '266:8') - allowed, '266:8') - config.window, '266:8') < t.seq,
   )) {
     allowed = 0
   }
   const sent = sendNew(x, t.seq, allowed)
-  const total = int(size(resent) + sent, '228:17')
+  const total = int(size(resent) + sent, '268:17')
   t = alter(t, {
-    seq: int(t.seq + sent, '230:12'),
-    fcc: Math.max(int(int(t.fcc + total, '231:16') - state.sentLast, '231:16'), 0),
-    backlog: Math.max(int(int(t.backlog + waits, '232:20') - state.waitedLast, '232:20'), 0),
+    seq: int(t.seq + sent, '270:12'),
+    fcc: Math.max(int(int(t.fcc + total, '271:16') - state.sentLast, '271:16'), 0),
+    backlog: Math.max(int(int(t.backlog + queued, '272:20') - state.waitedLast, '272:20'), 0),
   })
   state.sentLast = x.wrote(132, total)
-  state.waitedLast = x.wrote(133, waits)
+  state.waitedLast = x.wrote(133, queued)
   if (x.asked(134, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(135, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '239:58') : 0)
+  state.stuck = x.wrote(135, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '279:58') : 0)
   if (x.asked(136, state.stuck > config.failToReceive && t.aruBy === self)) {
     state.gaveUp = x.wrote(137, true)
     state.failed = x.wrote(138, union(state.failed, setOf<NodeId>([self])))
@@ -748,7 +804,7 @@ function onToken(x: EvsWork, token: Token): void {
     enterGather(x, 'FailedToReceive')
   } else {
     state.myHop = x.wrote(140, token.hop)
-    t = alter(t, { hop: int(t.hop + 1, '248:26') })
+    t = alter(t, { hop: int(t.hop + 1, '288:26') })
     if (x.asked(141, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
@@ -768,22 +824,22 @@ function onToken(x: EvsWork, token: Token): void {
   }
 }
 
-/** spec/totem/evs.mu:374 */
+/** spec/totem/evs.mu:414 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:377 */
+/** spec/totem/evs.mu:417 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:383 */
+/** spec/totem/evs.mu:423 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(146, same(theirs, state.ring))) return x.refuse(146) // of another ring
+  if (!x.asked(146, same(theirs, state.ring))) return x.refuse(146) // it belongs to another ring
   state.unchanged = x.wrote(147, 0)
   if (x.asked(148, isRep(x))) {
     x.cancel(holdToken)
@@ -791,14 +847,14 @@ function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   }
 }
 
-/** spec/totem/evs.mu:391 */
+/** spec/totem/evs.mu:431 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // of another ring
+  if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // it belongs to another ring
   state.unchanged = x.wrote(150, 0)
 }
 
-/** spec/totem/evs.mu:398 */
+/** spec/totem/evs.mu:436 */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
   if (x.asked(151, !same(of2.ring, state.ring))) {
@@ -810,11 +866,11 @@ function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   }
 }
 
-/** spec/totem/evs.mu:407 */
+/** spec/totem/evs.mu:445 */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
   if (x.asked(153, !same(of2.ring, state.ring))) {
-    if (!x.asked(154, !has(state.proc, of2.from))) return x.refuse(154) // a candidate already
+    if (!x.asked(154, !has(state.proc, of2.from))) return x.refuse(154) // the sender is already a candidate
     state.proc = x.wrote(155, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
@@ -823,13 +879,13 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
 }
 
 /**
- * While recovering, what is passed on of the old ring comes in messages of the new one.
- * (spec/totem/evs.mu:417)
+ * In Recovery, messages of the old ring arrive encapsulated in messages of the new ring.
+ * (spec/totem/evs.mu:455)
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (!x.asked(156, same(of2.ring, state.ring))) return x.refuse(156) // of another ring
-  // nobody sends messages of its own before the ring is installed
+  if (!x.asked(156, same(of2.ring, state.ring))) return x.refuse(156) // it belongs to another ring
+  // only messages of old rings are sent during recovery
   if (!x.asked(157, of2.body.kind === 'Old')) return x.refuse(157)
   if (x.asked(158, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
     const key = of2.seq
@@ -839,7 +895,7 @@ function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   updateAru(x)
 }
 
-/** spec/totem/evs.mu:449 */
+/** spec/totem/evs.mu:487 */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
   if (x.asked(161, first2)) {
@@ -850,11 +906,11 @@ function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   wake(x)
 }
 
-/** spec/totem/evs.mu:453 */
+/** spec/totem/evs.mu:491 */
 function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: first2 }: SendTogether): void {
   const { state } = x
-  const line = first2 ? state.urgent : state.queue
-  const next = same(last(line), before2) ? append(take(line, size(line) - 1), both) : append(line, alone)
+  const pending = first2 ? state.urgent : state.queue
+  const next = same(last(pending), before2) ? append(take(pending, size(pending) - 1), both) : append(pending, alone)
   if (x.asked(164, first2)) {
     state.urgent = x.wrote(165, next)
   } else {
@@ -863,75 +919,75 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
   wake(x)
 }
 
-/** The services are done with the ring: everybody's messages go on. (spec/totem/evs.mu:460) */
+/** The services have synchronised on this ring, so the ordinary queue is sent again. (spec/totem/evs.mu:499) */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(167, same(done2, state.ring))) return x.refuse(167) // the services of an earlier ring
+  if (!x.asked(167, same(done2, state.ring))) return x.refuse(167) // the synchronisation belongs to an earlier ring
   state.waiting = x.wrote(168, false)
   if (x.asked(169, size(state.queue) !== 0)) {
     wake(x)
   }
 }
 
-/** spec/totem/evs.mu:475 */
+/** spec/totem/evs.mu:512 */
 function onTokenLostInOperational(x: EvsWork): void {
   enterGather(x, 'TokenLostInOperational')
 }
 
-/** spec/totem/evs.mu:476 */
+/** spec/totem/evs.mu:513 */
 function onTokenLostInGather(x: EvsWork): void {
   consensusExpired(x)
   enterGather(x, 'TokenLostInGather')
 }
 
-/** spec/totem/evs.mu:480 */
+/** spec/totem/evs.mu:517 */
 function onTokenLostInCommit(x: EvsWork): void {
   enterGather(x, 'TokenLostInCommit')
 }
 
-/** spec/totem/evs.mu:481 */
+/** spec/totem/evs.mu:518 */
 function onTokenLostInRecovery(x: EvsWork): void {
   restoreOld(x)
   enterGather(x, 'TokenLostInRecovery')
 }
 
-/** spec/totem/evs.mu:495 */
+/** spec/totem/evs.mu:530 */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(170, isRep(x))) return x.refuse(170) // the representative speaks for the ring
+  if (!x.asked(170, isRep(x))) return x.refuse(170) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
-/** spec/totem/evs.mu:501 */
+/** spec/totem/evs.mu:536 */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(171, !same(theirs, state.ring))) return x.refuse(171) // our own ring
+  if (!x.asked(171, !same(theirs, state.ring))) return x.refuse(171) // it announces this node's own ring
   state.proc = x.wrote(172, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
-/** spec/totem/evs.mu:506 */
+/** spec/totem/evs.mu:541 */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(173, !same(theirs, state.ring))) return x.refuse(173) // our own ring
-  if (!x.asked(174, !has(state.proc, peer))) return x.refuse(174) // a candidate already
+  if (!x.asked(173, !same(theirs, state.ring))) return x.refuse(173) // it announces this node's own ring
+  if (!x.asked(174, !has(state.proc, peer))) return x.refuse(174) // the sender is already a candidate
   state.proc = x.wrote(175, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
-/** spec/totem/evs.mu:536 */
+/** spec/totem/evs.mu:569 */
 function onJoinAgain(x: EvsWork): void {
   const { config } = x
   sendJoin(x)
   x.arm(joinAgain, config.join)
 }
 
-/** spec/totem/evs.mu:542 */
+/** spec/totem/evs.mu:575 */
 function onConsensusLost(x: EvsWork): void {
   consensusExpired(x)
 }
 
-/** spec/totem/evs.mu:556 */
+/** spec/totem/evs.mu:589 */
 function onJoinInOperational(
   x: EvsWork,
   { proc: theirs, failed: accused, ringSeq, leaving }: Join,
@@ -939,8 +995,8 @@ function onJoinInOperational(
 ): void {
   const { self, state } = x
   state.heardSeq = x.wrote(176, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(177, !has(accused, self))) return x.refuse(177) // it believes that we failed
-  // older than our ring
+  if (!x.asked(177, !has(accused, self))) return x.refuse(177) // the join lists this node as failed
+  // the join is older than this node's ring
   if (!x.asked(178, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(178)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   if (x.asked(179, state.phase === 'Operational')) {
@@ -948,61 +1004,62 @@ function onJoinInOperational(
   }
 }
 
-/** spec/totem/evs.mu:563 */
+/** spec/totem/evs.mu:596 */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(180, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
-/** spec/totem/evs.mu:567 */
+/** spec/totem/evs.mu:600 */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(181, Math.max(state.heardSeq, ringSeq))
-  // not of the ring that is being formed
+  // the join is stale or its sender is not in the ring being formed
   if (!x.asked(182, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(182)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
 
-/** spec/totem/evs.mu:573 */
+/** spec/totem/evs.mu:606 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(183, Math.max(state.heardSeq, ringSeq))
-  // not of the ring that is being formed
+  // the join is stale or its sender is not in the ring being formed
   if (!x.asked(184, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(184)
   restoreOld(x)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
 }
 
-/** spec/totem/evs.mu:654 */
+/** spec/totem/evs.mu:687 */
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(185, same(toSet(c.members), candidates(x)))) return x.refuse(185) // not the members that we agreed on
+  // its members differ from the agreed candidates
+  if (!x.asked(185, same(toSet(c.members), candidates(x)))) return x.refuse(185)
   if (!x.asked(186, c.ring.seq > state.ring.seq)) return x.refuse(186) // an old commit token
-  // not on its first way round
+  // the commit token is not on its first rotation
   if (!x.asked(187, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(187)
   enterCommit(x, c)
 }
 
 /**
- * The second time around: everybody has filled in its entry. Like upstream it compares the sequence alone, and that is enough:
- * a node commits only to a higher sequence than its ring's, and a token is full only when each of its members committed to
- * it, so that a full one of this sequence is of this ring, although two representatives may mint one sequence.
- * (spec/totem/evs.mu:663)
+ * The second rotation, when all entries are present. Like corosync, the handler compares only the ring sequence number. Two
+ * representatives may choose the same number, but a node commits only to a number above its ring's, and a token is full only after
+ * all its members have committed to it. A full token with this number therefore belongs to this ring.
+ * (spec/totem/evs.mu:696)
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(188, c.ring.seq === state.ring.seq)) return x.refuse(188) // of another ring
-  // not all round yet
+  if (!x.asked(188, c.ring.seq === state.ring.seq)) return x.refuse(188) // it belongs to another ring
+  // the commit token lacks entries
   if (!x.asked(189, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(189)
   enterRecovery(x, c)
 }
 
 /**
- * Round twice: the representative sends the first ring token, once. Like upstream it does not ask which ring.
- * (spec/totem/evs.mu:703)
+ * After the second rotation the representative sends the first regular token, once. Like corosync, it does not check the ring id.
+ * (spec/totem/evs.mu:735)
  */
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
@@ -1033,7 +1090,10 @@ function onCommitTokenInRecovery(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:777 */
+/**
+ * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
+ * (spec/totem/evs.mu:809)
+ */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
   x.send(
@@ -1048,11 +1108,14 @@ function onLeave(x: EvsWork): void {
   )
 }
 
-/** Before the checks, as upstream has it: strangers and duplicates count too. (spec/totem/evs.mu:262) */
+/**
+ * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
+ * (spec/totem/evs.mu:302)
+ */
 function noteIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '264:24'), int(config.seqnoUnchanged + 1, '264:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '304:24'), int(config.seqnoUnchanged + 1, '304:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -1065,35 +1128,38 @@ function noteIdle(x: EvsWork, seq: number): void {
   state.held = x.wrote(5, isRep(x) ? state.unchanged > config.seqnoUnchanged : state.unchanged >= config.seqnoUnchanged)
 }
 
-/** What every member has said twice that it has is not asked for any more. (spec/totem/evs.mu:285) */
+/**
+ * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
+ * (spec/totem/evs.mu:325)
+ */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
   const edge = Math.min(upTo, state.delivered)
-  if (!x.asked(6, edge > state.released)) return // nothing new is everybody's
+  if (!x.asked(6, edge > state.released)) return // no further message has reached all members
   state.store = x.wrote(7, keepPairs(state.store, (seq, m) => seq > edge))
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:292 */
+/** spec/totem/evs.mu:332 */
 function sendAgain(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '293:39') : valueAt(state.store, seq, '293:55')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '333:39') : valueAt(state.store, seq, '333:55')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
 /**
- * The token's requests, with ours behind them. A message that is only late is not asked for at once.
- * (spec/totem/evs.mu:298)
+ * Appends this node's retransmission requests to the token's. It waits `missCount` visits, since a message may only be late.
+ * (spec/totem/evs.mu:338)
  */
 function askFor(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
   let asked: List<Missing> = missing
-  for (const seq of range(int(state.aru + 1, '300:28'), last2, '300:28').items.filter(s => !here(x, s))) {
+  for (const seq of range(int(state.aru + 1, '340:28'), last2, '340:28').items.filter(s => !here(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '302:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '342:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '303:12') >= config.missCount &&
+        valueAt(state.missed, seq, '343:12') >= config.missCount &&
           !includes(asked, Missing$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, Missing$({ ring: state.ring, seq }))
@@ -1103,16 +1169,16 @@ function askFor(x: EvsWork, missing: List<Missing>, last2: number): List<Missing
   return asked
 }
 
-/** Numbers what waits and sends it; how many. (spec/totem/evs.mu:312) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:352) */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '317:14')
+    seq = int(seq + 1, '357:14')
     const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '319:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '359:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -1135,21 +1201,21 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:337 */
+/** spec/totem/evs.mu:377 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && here(x, int(at2 + 1, '339:30'))); turn++) {
-    round(turn, 20000, '339:5')
-    at2 = int(at2 + 1, '339:59')
+  for (let turn = 0; x.asked(23, at2 < state.high && here(x, int(at2 + 1, '379:30'))); turn++) {
+    round(turn, 20000, '379:5')
+    at2 = int(at2 + 1, '379:59')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
 }
 
 /**
- * A ring is installed when the token has come by often enough that everybody knows there is nothing left to recover.
- * (spec/totem/evs.mu:345)
+ * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
+ * (spec/totem/evs.mu:385)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1167,13 +1233,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '359:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '399:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '361:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '401:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1181,7 +1247,7 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:366 */
+/** spec/totem/evs.mu:406 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1196,12 +1262,12 @@ function sendSaved(x: EvsWork): void {
   }
 }
 
-/** spec/totem/evs.mu:428 */
+/** spec/totem/evs.mu:466 */
 function keep(x: EvsWork, m: Mcasted): void {
   const { state } = x
   if (x.asked(
     38,
-    m.seq > state.released && m.seq <= int(state.released + 16384, '429:38') && !has(state.store, m.seq),
+    m.seq > state.released && m.seq <= int(state.released + 16384, '467:38') && !has(state.store, m.seq),
   )) {
     const key = m.seq
     state.store = x.wrote(39, put(state.store, key, m))
@@ -1210,39 +1276,45 @@ function keep(x: EvsWork, m: Mcasted): void {
   updateAru(x)
 }
 
-/** Up to the first hole, or the first that has to be safe and is not. (spec/totem/evs.mu:437) */
+/**
+ * Delivers messages in order, up to the first gap or the first safe message that some member may still lack.
+ * (spec/totem/evs.mu:475)
+ */
 function deliver(x: EvsWork): void {
   const { state } = x
   for (let turn = 0; x.asked(
     41,
-    has(state.store, int(state.delivered + 1, '438:11')) &&
-      (!valueAt(state.store, int(state.delivered + 1, '438:49'), '438:43').safe ||
-        int(state.delivered + 1, '438:72') <= state.safeUpTo),
+    has(state.store, int(state.delivered + 1, '476:11')) &&
+      (!valueAt(state.store, int(state.delivered + 1, '476:49'), '476:43').safe ||
+        int(state.delivered + 1, '476:72') <= state.safeUpTo),
   ); turn++) {
-    round(turn, 20000, '438:5')
-    state.delivered = x.wrote(42, int(state.delivered + 1, '439:20'))
-    handUp(x, valueAt(state.store, state.delivered, '440:14'))
+    round(turn, 20000, '476:5')
+    state.delivered = x.wrote(42, int(state.delivered + 1, '477:20'))
+    handUp(x, valueAt(state.store, state.delivered, '478:14'))
   }
 }
 
-/** spec/totem/evs.mu:444 */
+/** spec/totem/evs.mu:482 */
 function handUp(x: EvsWork, m: Mcasted): void {
-  if (!x.asked(43, m.body.kind !== 'Old')) return // it was for those of another old ring
+  if (!x.asked(43, m.body.kind !== 'Old')) return // an encapsulated message of an old ring is not delivered
   x.emit(Delivered$({ kind: 'Delivered', of: m }))
 }
 
 /**
- * Who has something to send does not wait until the representative lets go of the token; in no phase, as upstream has it.
- * (spec/totem/evs.mu:467)
+ * Asks the representative to release a held token, because this node has a message to send. As in corosync, it runs in any phase.
+ * (spec/totem/evs.mu:506)
  */
 function wake(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(44, state.held)) return // the token comes by itself
+  if (!x.asked(44, state.held)) return // the token is not held
   state.held = x.wrote(45, false)
   x.send(HoldCancel$({ kind: 'HoldCancel', ring: state.ring }), config.peers)
 }
 
-/** A recovery that failed never was, but for the ring's number. (spec/totem/evs.mu:487) */
+/**
+ * Restores the old ring's counters after an interrupted recovery. The node keeps the new ring id.
+ * (spec/totem/evs.mu:524)
+ */
 function restoreOld(x: EvsWork): void {
   const { state } = x
   state.aru = x.wrote(46, state.oldAru)
@@ -1251,8 +1323,8 @@ function restoreOld(x: EvsWork): void {
 }
 
 /**
- * Every way into Gather comes through here. It keeps proc and failed: only an installed ring clears them.
- * (spec/totem/evs.mu:517)
+ * Every transition to Gather calls this routine. It keeps `proc` and `failed`, which are reset when a ring is installed.
+ * (spec/totem/evs.mu:550)
  */
 function enterGather(x: EvsWork, cause: Cause): void {
   const { config, self, state } = x
@@ -1269,7 +1341,10 @@ function enterGather(x: EvsWork, cause: Cause): void {
   x.emit(GatherEntered$({ kind: 'GatherEntered', cause }))
 }
 
-/** To the whole nodelist, ourselves included: a lone node lives on its own join. (spec/totem/evs.mu:532) */
+/**
+ * Sends the join to the whole nodelist, including this node: a lone node reaches consensus by receiving its own join.
+ * (spec/totem/evs.mu:565)
+ */
 function sendJoin(x: EvsWork): void {
   const { config, state } = x
   x.send(
@@ -1279,8 +1354,8 @@ function sendJoin(x: EvsWork): void {
 }
 
 /**
- * Who did not agree in time has failed. If all did, the representative's commit token never came.
- * (spec/totem/evs.mu:546)
+ * Marks the nodes that did not agree in time as failed. If all agreed, the representative's commit token has not arrived.
+ * (spec/totem/evs.mu:579)
  */
 function consensusExpired(x: EvsWork): void {
   const { config, self, state } = x
@@ -1294,8 +1369,8 @@ function consensusExpired(x: EvsWork): void {
 }
 
 /**
- * Agreement, news, or neither. May end in Commit; a caller in Commit or Recovery goes to Gather all the same.
- * (spec/totem/evs.mu:583)
+ * Records that the sender agrees, or merges its sets into this node's, or ignores the join. The routine may enter Commit, but a
+ * caller in Commit or Recovery enters Gather afterwards regardless. (spec/totem/evs.mu:617)
  */
 function processJoin(
   x: EvsWork,
@@ -1316,16 +1391,17 @@ function processJoin(
       state.failed = x.wrote(61, emptySet<NodeId>())
       startCommit(x)
     } else {
-      if (!x.asked(62, size(candidates(x)) !== 0)) return // nobody is left
-      if (!x.asked(63, self === min(candidates(x), '594:22'))) return // the lowest candidate starts the ring
+      if (!x.asked(62, size(candidates(x)) !== 0)) return // no candidate is left
+      if (!x.asked(63, self === min(candidates(x), '628:22'))) return // the lowest candidate starts the ring
       startCommit(x)
     }
   } else {
-    // it knows less than we do
+    // the join adds nothing to this node's sets
     if (!x.asked(64, !(subset(theirs, state.proc) && subset(accused, state.failed)))) return
     if (!x.asked(65, !has(state.failed, peer))) return // it has failed
-    const knowsOurs = !has(accused, self) || ringSeq >= state.ring.seq
-    if (!x.asked(66, knowsOurs || config.answersStaleJoins)) return // it accuses us of what was before our ring
+    const isCurrent = !has(accused, self) || ringSeq >= state.ring.seq
+    // the join lists this node as failed but predates its ring
+    if (!x.asked(66, isCurrent || config.answersStaleJoins)) return
     const more = has(accused, self) ? setOf<NodeId>([peer]) : has(state.members, peer) ? accused : emptySet<NodeId>()
     const tells = !(subset(theirs, state.proc) && subset(more, state.failed))
     // whom it accuses is no news, as it was not of our ring
@@ -1336,10 +1412,10 @@ function processJoin(
   }
 }
 
-/** spec/totem/evs.mu:615 */
+/** spec/totem/evs.mu:647 */
 function startCommit(x: EvsWork): void {
   const { self, state } = x
-  const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, '616:37') })
+  const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, '648:37') })
   enterCommit(
     x,
     CommitToken$({
@@ -1355,8 +1431,8 @@ function startCommit(x: EvsWork): void {
 }
 
 /**
- * Save the old ring once, fill in what we bring, adopt and store the ring id, pass the token on.
- * (spec/totem/evs.mu:621)
+ * Saves the old ring's id if it is not saved yet, adds this node's entry, adopts and stores the new ring id, and forwards the
+ * token. (spec/totem/evs.mu:654)
  */
 function enterCommit(x: EvsWork, c: CommitToken): void {
   const { config, state } = x
@@ -1374,20 +1450,20 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
     received: state.aru === state.high,
   })
   const entries = withOurs(c.entries, mine)
-  state.received = x.wrote(76, itemAt(entries, c.index, '631:17').received)
+  state.received = x.wrote(76, itemAt(entries, c.index, '664:17').received)
   state.ring = x.wrote(77, c.ring)
   state.stored = x.wrote(78, c.ring.seq)
   state.heardSeq = x.wrote(79, Math.max(state.heardSeq, c.ring.seq))
   state.joining = x.wrote(80, c.members)
   state.sentLast = x.wrote(81, 0)
   state.waitedLast = x.wrote(82, 0)
-  const token = alter(c, { hop: int(c.hop + 1, '638:31'), entries, index: int(c.index + 1, '638:67') })
+  const token = alter(c, { hop: int(c.hop + 1, '671:31'), entries, index: int(c.index + 1, '671:67') })
   state.saved = x.wrote(
     83,
     Forming$({
       kind: 'Forming',
       token,
-      next: itemAt(token.members, mod(token.index, size(token.members), '639:43'), '639:29'),
+      next: itemAt(token.members, mod(token.index, size(token.members), '672:43'), '672:29'),
     }),
   )
   x.cancel(joinAgain)
@@ -1397,28 +1473,31 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:675 */
+/**
+ * If a member of the transitional configuration lacks messages, queues all old messages above the lowest aru for retransmission.
+ * (spec/totem/evs.mu:707)
+ */
 function enterRecovery(x: EvsWork, c: CommitToken): void {
   const { config, self, state } = x
   const savedAru = state.oldAru
   const savedHigh = state.oldHigh
-  const had = state.received
+  const hadReceived = state.received
   x.become(84, 'Recovery')
   state.oldAru = x.wrote(85, savedAru)
   state.oldHigh = x.wrote(86, savedHigh)
-  state.received = x.wrote(87, had)
+  state.received = x.wrote(87, hadReceived)
   state.joining = x.wrote(88, c.members)
   state.entries = x.wrote(89, c.entries)
   const ours = keepPairs(
     mapOf<NodeId, Entry>(
       indices(state.entries).items.map(
-        i => [itemAt(state.joining, i, '685:37'), itemAt(state.entries, i, '685:49')] as const
+        i => [itemAt(state.joining, i, '717:37'), itemAt(state.entries, i, '717:49')] as const
       ),
     ),
     (n, e) => has(moved(x), n),
   )
   if (x.asked(90, ours.values.some(e2 => !e2.received))) {
-    const low = min(concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)), '687:17')
+    const low = min(concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)), '719:17')
     state.owed = x.wrote(
       91,
       new List<Body>(
@@ -1437,7 +1516,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   state.unchanged = x.wrote(98, 0)
   state.saved = x.wrote(
     99,
-    Forming$({ kind: 'Forming', token: alter(c, { hop: int(c.hop + 1, '697:36') }), next: after(state.joining, self) }),
+    Forming$({ kind: 'Forming', token: alter(c, { hop: int(c.hop + 1, '729:36') }), next: after(state.joining, self) }),
   )
   x.arm(tokenLost, config.token)
   x.arm(resend, config.tokenRetransmit)
@@ -1445,12 +1524,13 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
 }
 
 /**
- * The order of extended virtual synchrony: what is left of the old configuration, the transitional one, what its
- * members alone can still deliver, then the new one. (spec/totem/evs.mu:730)
+ * Installs the ring. Extended virtual synchrony prescribes this order of delivery: the remaining messages of the old regular
+ * configuration, the transitional configuration, the messages that only its members can deliver, the new regular configuration.
+ * (spec/totem/evs.mu:760)
  */
 function enterOperational(x: EvsWork): void {
   const { state } = x
-  const came = moved(x)
+  const transitional = moved(x)
   const list = state.joining
   const upTo = state.aru
   const top = state.high
@@ -1482,22 +1562,22 @@ function enterOperational(x: EvsWork): void {
       concat(
         List.of<number>(state.safeUpTo),
         new List<number>(
-          indices(state.entries).items.filter(i => has(came, itemAt(state.joining, i, '747:88'))).map(
-            i => itemAt(state.entries, i, '747:35').delivered
+          indices(state.entries).items.filter(i => has(transitional, itemAt(state.joining, i, '777:88'))).map(
+            i => itemAt(state.entries, i, '777:35').delivered
           ),
         ),
       ),
-      '747:17',
+      '777:17',
     ),
   )
   deliver(x)
-  x.emit(Moved$({ kind: 'Moved', ring: state.ring, members: came }))
+  x.emit(Moved$({ kind: 'Moved', ring: state.ring, members: transitional }))
   state.waiting = x.wrote(103, true)
-  let hole: boolean = false as boolean
+  let gap: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
-    hole = hole || s3 > int(state.delivered + 1, '754:27')
+    gap = gap || s3 > int(state.delivered + 1, '785:25')
     state.delivered = x.wrote(104, s3)
-    if (x.asked(105, has(came, m3.from) || !hole)) {
+    if (x.asked(105, has(transitional, m3.from) || !gap)) {
       handUp(x, m3)
     }
   }
@@ -1513,54 +1593,63 @@ function enterOperational(x: EvsWork): void {
   state.store = x.wrote(114, keepPairs(next, (s4, m4) => s4 > top))
   state.aru = x.wrote(115, upTo)
   state.high = x.wrote(116, top)
-  state.delivered = x.wrote(117, max(concat(new List<number>(next.keys), List.of<number>(0)), '771:18'))
+  state.delivered = x.wrote(117, max(concat(new List<number>(next.keys), List.of<number>(0)), '802:18'))
   state.released = x.wrote(118, state.delivered)
   state.safeUpTo = x.wrote(119, 0)
   state.lastAru = x.wrote(120, 0)
 }
 
-/** Who would be on the next ring. (spec/totem/evs.mu:186) */
+/** Returns the members that the next ring would have. (spec/totem/evs.mu:225) */
 function candidates({ state }: EvsReading): SortedSet<NodeId> {
   return without(state.proc, state.failed)
 }
 
-/** spec/totem/evs.mu:187 */
+/** spec/totem/evs.mu:226 */
 function isRep({ self, state }: EvsReading): boolean {
   return state.ring.rep === self
 }
 
-/** spec/totem/evs.mu:188 */
+/** spec/totem/evs.mu:227 */
 function here({ state }: EvsReading, seq: number): boolean {
   return state.phase === 'Recovery' ? has(state.fresh, seq) : has(state.store, seq)
 }
 
-/** Flow control: a share of the window, and of the backlog of all. (spec/totem/evs.mu:276) */
-function mayTransmit({ config, state }: EvsReading, token: Token, waits: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '277:44')), 0)
-  const all = int(int(token.backlog + waits, '278:15') - state.waitedLast, '278:15')
+/**
+ * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
+ * (spec/totem/evs.mu:316)
+ */
+function mayTransmit({ config, state }: EvsReading, token: Token, queued: number): number {
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '317:44')), 0)
+  const all = int(int(token.backlog + queued, '318:15') - state.waitedLast, '318:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '280:17'), all, '280:17')
+  const share = div(int(config.window * state.waitedLast, '320:17'), all, '320:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
-/** Of those of one old ring, who has less than another has not received everything. (spec/totem/evs.mu:648) */
+/**
+ * Appends an entry. Among members of the same old ring, it clears `received` for each whose aru is below the highest.
+ * (spec/totem/evs.mu:681)
+ */
 function withOurs(entries: List<Entry>, mine: Entry): List<Entry> {
   const all = append(entries, mine)
-  const most = maxOf(all.items.filter(e => same(e.oldRing, mine.oldRing)), e => e.aru, [], '650:16')
+  const most = maxOf(all.items.filter(e => same(e.oldRing, mine.oldRing)), e => e.aru, [], '683:16')
   return new List<Entry>(
     all.items.map(e2 => same(e2.oldRing, mine.oldRing) && e2.aru < most ? alter(e2, { received: false }) : e2),
   )
 }
 
-/** Those of our old ring who come from that very ring, and nothing in between. (spec/totem/evs.mu:672) */
+/**
+ * Returns the transitional membership: the members of the new ring that come directly from this node's old ring.
+ * (spec/totem/evs.mu:703)
+ */
 function moved({ state }: EvsReading): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(
       mapOf<NodeId, Entry>(
         indices(state.entries).items.map(
-          i => [itemAt(state.joining, i, '673:23'), itemAt(state.entries, i, '673:35')] as const
+          i => [itemAt(state.joining, i, '704:23'), itemAt(state.entries, i, '704:35')] as const
         ),
       ),
     ).filter(([n, e]) => has(state.members, n) && same(e.oldRing, state.oldRing)).map(([n, e]) => n),
@@ -1608,200 +1697,200 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 263, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 264, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 265, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 267, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 271, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 272, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 287, column: 10, text: 'edge > released', reason: 'nothing new is everybody\'s' },
-  /* 7 */ { kind: 'assign', file, line: 288, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 289, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 301, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 302, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 303, column: 12, text: 'missed[seq] >= config.missCount and Missing(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 319, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 320, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 320, column: 30, text: 'fresh[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 320, column: 55, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 324, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 325, column: 7, text: 'owed := drop(owed, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 326, column: 15, text: 'waiting' },
-  /* 19 */ { kind: 'assign', file, line: 327, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 329, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 332, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 332, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 339, column: 11, text: 'at < high and here(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 340, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 341, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 347, column: 8, text: 'owed != []' },
-  /* 27 */ { kind: 'if', file, line: 348, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 350, column: 9, text: 'flagged := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 352, column: 15, text: 't.moreOld and flagged' },
-  /* 30 */ { kind: 'assign', file, line: 354, column: 7, text: 'flagged := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 358, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 358, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 359, column: 5, text: 'quiet := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 360, column: 8, text: 'quiet >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 360, column: 43, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 361, column: 5, text: 'rotations := if quiet == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 362, column: 8, text: 'rotations == 2' },
-  /* 38 */ { kind: 'if', file, line: 429, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
-  /* 39 */ { kind: 'assign', file, line: 430, column: 7, text: 'store[m.seq] := m', field: 'store' },
-  /* 40 */ { kind: 'assign', file, line: 431, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
-  /* 41 */ { kind: 'while', file, line: 438, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
-  /* 42 */ { kind: 'assign', file, line: 439, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
-  /* 43 */ { kind: 'when', file, line: 445, column: 10, text: 'not m.body is Old(_)', reason: 'it was for those of another old ring' },
-  /* 44 */ { kind: 'when', file, line: 468, column: 10, text: 'held', reason: 'the token comes by itself' },
-  /* 45 */ { kind: 'assign', file, line: 469, column: 5, text: 'held := false', field: 'held' },
-  /* 46 */ { kind: 'assign', file, line: 488, column: 5, text: 'aru := oldAru', field: 'aru' },
-  /* 47 */ { kind: 'assign', file, line: 489, column: 5, text: 'high := oldHigh', field: 'high' },
-  /* 48 */ { kind: 'assign', file, line: 490, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 49 */ { kind: 'assign', file, line: 518, column: 5, text: 'become Gather', field: 'phase' },
-  /* 50 */ { kind: 'assign', file, line: 519, column: 5, text: 'proc := proc + { self }', field: 'proc' },
-  /* 51 */ { kind: 'assign', file, line: 520, column: 5, text: 'consensus := { self }', field: 'consensus' },
-  /* 52 */ { kind: 'if', file, line: 547, column: 8, text: 'candidates() subset consensus' },
-  /* 53 */ { kind: 'assign', file, line: 548, column: 7, text: 'consensus := { self }', field: 'consensus' },
-  /* 54 */ { kind: 'assign', file, line: 551, column: 7, text: 'failed := failed + (proc - consensus)', field: 'failed' },
-  /* 55 */ { kind: 'if', file, line: 584, column: 8, text: 'theirs == proc and accused == failed' },
-  /* 56 */ { kind: 'if', file, line: 585, column: 10, text: 'not leaving' },
-  /* 57 */ { kind: 'assign', file, line: 585, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
-  /* 58 */ { kind: 'when', file, line: 586, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
-  /* 59 */ { kind: 'if', file, line: 587, column: 10, text: 'gaveUp' },
-  /* 60 */ { kind: 'assign', file, line: 589, column: 9, text: 'proc := { self }', field: 'proc' },
-  /* 61 */ { kind: 'assign', file, line: 590, column: 9, text: 'failed := {}', field: 'failed' },
-  /* 62 */ { kind: 'when', file, line: 593, column: 14, text: 'candidates() != {}', reason: 'nobody is left' },
-  /* 63 */ { kind: 'when', file, line: 594, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
-  /* 64 */ { kind: 'when', file, line: 598, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'it knows less than we do' },
-  /* 65 */ { kind: 'when', file, line: 599, column: 12, text: 'peer not in failed', reason: 'it has failed' },
-  /* 66 */ { kind: 'when', file, line: 602, column: 12, text: 'knowsOurs or config.answersStaleJoins', reason: 'it accuses us of what was before our ring' },
-  /* 67 */ { kind: 'when', file, line: 606, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
-  /* 68 */ { kind: 'assign', file, line: 607, column: 7, text: 'proc := proc + theirs', field: 'proc' },
-  /* 69 */ { kind: 'assign', file, line: 608, column: 7, text: 'failed := failed + more', field: 'failed' },
-  /* 70 */ { kind: 'if', file, line: 622, column: 8, text: 'not oldSaved' },
-  /* 71 */ { kind: 'assign', file, line: 623, column: 7, text: 'oldRing := ring', field: 'oldRing' },
-  /* 72 */ { kind: 'assign', file, line: 624, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
-  /* 73 */ { kind: 'assign', file, line: 626, column: 5, text: 'become Commit', field: 'phase' },
-  /* 74 */ { kind: 'assign', file, line: 627, column: 5, text: 'oldAru := aru', field: 'oldAru' },
-  /* 75 */ { kind: 'assign', file, line: 628, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
-  /* 76 */ { kind: 'assign', file, line: 631, column: 5, text: 'received := entries[c.index].received', field: 'received' },
-  /* 77 */ { kind: 'assign', file, line: 632, column: 5, text: 'ring := c.ring', field: 'ring' },
-  /* 78 */ { kind: 'assign', file, line: 633, column: 5, text: 'stored := c.ring.seq', field: 'stored' },
-  /* 79 */ { kind: 'assign', file, line: 634, column: 5, text: 'heardSeq := max(heardSeq, c.ring.seq)', field: 'heardSeq' },
-  /* 80 */ { kind: 'assign', file, line: 635, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 81 */ { kind: 'assign', file, line: 636, column: 5, text: 'sentLast := 0', field: 'sentLast' },
-  /* 82 */ { kind: 'assign', file, line: 637, column: 5, text: 'waitedLast := 0', field: 'waitedLast' },
-  /* 83 */ { kind: 'assign', file, line: 639, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
-  /* 84 */ { kind: 'assign', file, line: 679, column: 5, text: 'become Recovery', field: 'phase' },
-  /* 85 */ { kind: 'assign', file, line: 680, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
-  /* 86 */ { kind: 'assign', file, line: 681, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
-  /* 87 */ { kind: 'assign', file, line: 682, column: 5, text: 'received := had', field: 'received' },
-  /* 88 */ { kind: 'assign', file, line: 683, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 89 */ { kind: 'assign', file, line: 684, column: 5, text: 'entries := c.entries', field: 'entries' },
-  /* 90 */ { kind: 'if', file, line: 686, column: 8, text: 'exists n, e in ours: not e.received' },
-  /* 91 */ { kind: 'assign', file, line: 688, column: 7, text: 'owed := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
-  /* 92 */ { kind: 'assign', file, line: 690, column: 5, text: 'fresh := {}', field: 'fresh' },
-  /* 93 */ { kind: 'assign', file, line: 691, column: 5, text: 'aru := 0', field: 'aru' },
-  /* 94 */ { kind: 'assign', file, line: 692, column: 5, text: 'high := 0', field: 'high' },
-  /* 95 */ { kind: 'assign', file, line: 693, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 96 */ { kind: 'assign', file, line: 694, column: 5, text: 'stuck := 0', field: 'stuck' },
-  /* 97 */ { kind: 'assign', file, line: 695, column: 5, text: 'myHop := -1', field: 'myHop' },
-  /* 98 */ { kind: 'assign', file, line: 696, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 99 */ { kind: 'assign', file, line: 697, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, after(joining, self))', field: 'saved' },
-  /* 100 */ { kind: 'where', file, line: 739, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
-  /* 101 */ { kind: 'assign', file, line: 745, column: 5, text: 'store := old', field: 'store' },
-  /* 102 */ { kind: 'assign', file, line: 747, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in came])', field: 'safeUpTo' },
-  /* 103 */ { kind: 'assign', file, line: 750, column: 5, text: 'waiting := true', field: 'waiting' },
-  /* 104 */ { kind: 'assign', file, line: 755, column: 7, text: 'delivered := s', field: 'delivered' },
-  /* 105 */ { kind: 'if', file, line: 756, column: 10, text: 'm.from in came or not hole' },
-  /* 106 */ { kind: 'assign', file, line: 758, column: 5, text: 'become Operational', field: 'phase' },
-  /* 107 */ { kind: 'assign', file, line: 759, column: 5, text: 'joining := list', field: 'joining' },
-  /* 108 */ { kind: 'assign', file, line: 760, column: 5, text: 'members := { n for n in list }', field: 'members' },
-  /* 109 */ { kind: 'assign', file, line: 761, column: 5, text: 'proc := members', field: 'proc' },
-  /* 110 */ { kind: 'assign', file, line: 762, column: 5, text: 'failed := {}', field: 'failed' },
-  /* 111 */ { kind: 'assign', file, line: 763, column: 5, text: 'oldRing := ring', field: 'oldRing' },
-  /* 112 */ { kind: 'assign', file, line: 764, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
-  /* 113 */ { kind: 'assign', file, line: 765, column: 5, text: 'gaveUp := false', field: 'gaveUp' },
-  /* 114 */ { kind: 'assign', file, line: 768, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
-  /* 115 */ { kind: 'assign', file, line: 769, column: 5, text: 'aru := upTo', field: 'aru' },
-  /* 116 */ { kind: 'assign', file, line: 770, column: 5, text: 'high := top', field: 'high' },
-  /* 117 */ { kind: 'assign', file, line: 771, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
-  /* 118 */ { kind: 'assign', file, line: 772, column: 5, text: 'released := delivered', field: 'released' },
-  /* 119 */ { kind: 'assign', file, line: 773, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
-  /* 120 */ { kind: 'assign', file, line: 774, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 121 */ { kind: 'assign', file, line: 192, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 122 */ { kind: 'assign', file, line: 193, column: 5, text: 'heardSeq := stored + 1', field: 'heardSeq' },
-  /* 123 */ { kind: 'when', file, line: 201, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 124 */ { kind: 'when', file, line: 202, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 125 */ { kind: 'when', file, line: 204, column: 10, text: 'token.seq - aru < 16_384', reason: 'a sequence that cannot be' },
-  /* 126 */ { kind: 'assign', file, line: 206, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 127 */ { kind: 'if', file, line: 209, column: 8, text: 'phase == Operational' },
-  /* 128 */ { kind: 'assign', file, line: 210, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 129 */ { kind: 'if', file, line: 224, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 130 */ { kind: 'assign', file, line: 224, column: 86, text: 'held := false', field: 'held' },
-  /* 131 */ { kind: 'if', file, line: 226, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 132 */ { kind: 'assign', file, line: 234, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 133 */ { kind: 'assign', file, line: 235, column: 5, text: 'waitedLast := waits', field: 'waitedLast' },
-  /* 134 */ { kind: 'if', file, line: 236, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 135 */ { kind: 'assign', file, line: 239, column: 5, text: 'stuck := if t.aru == before and t.aruBy != None then stuck + 1 else 0', field: 'stuck' },
-  /* 136 */ { kind: 'if', file, line: 240, column: 8, text: 'stuck > config.failToReceive and t.aruBy == Some(self)' },
-  /* 137 */ { kind: 'assign', file, line: 241, column: 7, text: 'gaveUp := true', field: 'gaveUp' },
-  /* 138 */ { kind: 'assign', file, line: 242, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 139 */ { kind: 'if', file, line: 244, column: 10, text: 'phase == Recovery' },
-  /* 140 */ { kind: 'assign', file, line: 247, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 141 */ { kind: 'if', file, line: 249, column: 10, text: 'phase == Recovery' },
-  /* 142 */ { kind: 'assign', file, line: 250, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 143 */ { kind: 'if', file, line: 252, column: 10, text: 'not holds' },
-  /* 144 */ { kind: 'if', file, line: 253, column: 10, text: 'phase == Operational' },
-  /* 145 */ { kind: 'if', file, line: 256, column: 10, text: 'holds' },
-  /* 146 */ { kind: 'when', file, line: 384, column: 10, text: 'theirs == ring', reason: 'of another ring' },
-  /* 147 */ { kind: 'assign', file, line: 385, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 148 */ { kind: 'if', file, line: 386, column: 8, text: 'isRep()' },
-  /* 149 */ { kind: 'when', file, line: 392, column: 10, text: 'theirs == ring', reason: 'of another ring' },
-  /* 150 */ { kind: 'assign', file, line: 393, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 151 */ { kind: 'if', file, line: 399, column: 8, text: 'of.ring != ring' },
-  /* 152 */ { kind: 'assign', file, line: 400, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 153 */ { kind: 'if', file, line: 408, column: 8, text: 'of.ring != ring' },
-  /* 154 */ { kind: 'when', file, line: 409, column: 12, text: 'of.from not in proc', reason: 'a candidate already' },
-  /* 155 */ { kind: 'assign', file, line: 410, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 156 */ { kind: 'when', file, line: 418, column: 10, text: 'of.ring == ring', reason: 'of another ring' },
-  /* 157 */ { kind: 'when', file, line: 419, column: 10, text: 'of.body is Old(_)', reason: 'nobody sends messages of its own before the ring is installed' },
-  /* 158 */ { kind: 'if', file, line: 420, column: 8, text: 'of.seq <= 16_384 and of.seq not in fresh' },
-  /* 159 */ { kind: 'assign', file, line: 421, column: 7, text: 'fresh[of.seq] := of', field: 'fresh' },
-  /* 160 */ { kind: 'assign', file, line: 422, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 161 */ { kind: 'if', file, line: 450, column: 8, text: 'first' },
-  /* 162 */ { kind: 'assign', file, line: 450, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 163 */ { kind: 'assign', file, line: 450, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 164 */ { kind: 'if', file, line: 456, column: 8, text: 'first' },
-  /* 165 */ { kind: 'assign', file, line: 456, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 166 */ { kind: 'assign', file, line: 456, column: 40, text: 'queue := next', field: 'queue' },
-  /* 167 */ { kind: 'when', file, line: 461, column: 10, text: 'done == ring', reason: 'the services of an earlier ring' },
-  /* 168 */ { kind: 'assign', file, line: 462, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 169 */ { kind: 'if', file, line: 463, column: 8, text: 'queue != []' },
-  /* 170 */ { kind: 'when', file, line: 496, column: 10, text: 'isRep()', reason: 'the representative speaks for the ring' },
-  /* 171 */ { kind: 'when', file, line: 502, column: 10, text: 'theirs != ring', reason: 'our own ring' },
-  /* 172 */ { kind: 'assign', file, line: 503, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 173 */ { kind: 'when', file, line: 507, column: 10, text: 'theirs != ring', reason: 'our own ring' },
-  /* 174 */ { kind: 'when', file, line: 508, column: 10, text: 'peer not in proc', reason: 'a candidate already' },
-  /* 175 */ { kind: 'assign', file, line: 509, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 176 */ { kind: 'assign', file, line: 557, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 177 */ { kind: 'when', file, line: 558, column: 10, text: 'self not in accused', reason: 'it believes that we failed' },
-  /* 178 */ { kind: 'when', file, line: 559, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'older than our ring' },
-  /* 179 */ { kind: 'if', file, line: 561, column: 8, text: 'phase == Operational' },
-  /* 180 */ { kind: 'assign', file, line: 564, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 181 */ { kind: 'assign', file, line: 568, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 182 */ { kind: 'when', file, line: 569, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'not of the ring that is being formed' },
-  /* 183 */ { kind: 'assign', file, line: 574, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
-  /* 184 */ { kind: 'when', file, line: 575, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'not of the ring that is being formed' },
-  /* 185 */ { kind: 'when', file, line: 655, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'not the members that we agreed on' },
-  /* 186 */ { kind: 'when', file, line: 656, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 187 */ { kind: 'when', file, line: 657, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'not on its first way round' },
-  /* 188 */ { kind: 'when', file, line: 664, column: 10, text: 'c.ring.seq == ring.seq', reason: 'of another ring' },
-  /* 189 */ { kind: 'when', file, line: 665, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'not all round yet' },
-  /* 190 */ { kind: 'when', file, line: 704, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 191 */ { kind: 'assign', file, line: 705, column: 5, text: 'originated := true', field: 'originated' },
-  /* 192 */ { kind: 'assign', file, line: 706, column: 5, text: 'flagged := owed != []', field: 'flagged' },
-  /* 193 */ { kind: 'assign', file, line: 707, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: owed != [] ) )', field: 'saved' },
+  /* 0 */ { kind: 'if', file, line: 303, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 304, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 305, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 307, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 311, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 312, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 327, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 328, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 329, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 341, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 342, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 343, column: 12, text: 'missed[seq] >= config.missCount and Missing(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 359, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 360, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 360, column: 30, text: 'fresh[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 360, column: 55, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 364, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 365, column: 7, text: 'owed := drop(owed, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 366, column: 15, text: 'waiting' },
+  /* 19 */ { kind: 'assign', file, line: 367, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 369, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 372, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 372, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 379, column: 11, text: 'at < high and here(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 380, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 381, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 387, column: 8, text: 'owed != []' },
+  /* 27 */ { kind: 'if', file, line: 388, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 390, column: 9, text: 'flagged := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 392, column: 15, text: 't.moreOld and flagged' },
+  /* 30 */ { kind: 'assign', file, line: 394, column: 7, text: 'flagged := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 398, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 398, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 399, column: 5, text: 'quiet := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 400, column: 8, text: 'quiet >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 400, column: 43, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 401, column: 5, text: 'rotations := if quiet == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 402, column: 8, text: 'rotations == 2' },
+  /* 38 */ { kind: 'if', file, line: 467, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
+  /* 39 */ { kind: 'assign', file, line: 468, column: 7, text: 'store[m.seq] := m', field: 'store' },
+  /* 40 */ { kind: 'assign', file, line: 469, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
+  /* 41 */ { kind: 'while', file, line: 476, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
+  /* 42 */ { kind: 'assign', file, line: 477, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
+  /* 43 */ { kind: 'when', file, line: 483, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
+  /* 44 */ { kind: 'when', file, line: 507, column: 10, text: 'held', reason: 'the token is not held' },
+  /* 45 */ { kind: 'assign', file, line: 508, column: 5, text: 'held := false', field: 'held' },
+  /* 46 */ { kind: 'assign', file, line: 525, column: 5, text: 'aru := oldAru', field: 'aru' },
+  /* 47 */ { kind: 'assign', file, line: 526, column: 5, text: 'high := oldHigh', field: 'high' },
+  /* 48 */ { kind: 'assign', file, line: 527, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 49 */ { kind: 'assign', file, line: 551, column: 5, text: 'become Gather', field: 'phase' },
+  /* 50 */ { kind: 'assign', file, line: 552, column: 5, text: 'proc := proc + { self }', field: 'proc' },
+  /* 51 */ { kind: 'assign', file, line: 553, column: 5, text: 'consensus := { self }', field: 'consensus' },
+  /* 52 */ { kind: 'if', file, line: 580, column: 8, text: 'candidates() subset consensus' },
+  /* 53 */ { kind: 'assign', file, line: 581, column: 7, text: 'consensus := { self }', field: 'consensus' },
+  /* 54 */ { kind: 'assign', file, line: 584, column: 7, text: 'failed := failed + (proc - consensus)', field: 'failed' },
+  /* 55 */ { kind: 'if', file, line: 618, column: 8, text: 'theirs == proc and accused == failed' },
+  /* 56 */ { kind: 'if', file, line: 619, column: 10, text: 'not leaving' },
+  /* 57 */ { kind: 'assign', file, line: 619, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
+  /* 58 */ { kind: 'when', file, line: 620, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
+  /* 59 */ { kind: 'if', file, line: 621, column: 10, text: 'gaveUp' },
+  /* 60 */ { kind: 'assign', file, line: 623, column: 9, text: 'proc := { self }', field: 'proc' },
+  /* 61 */ { kind: 'assign', file, line: 624, column: 9, text: 'failed := {}', field: 'failed' },
+  /* 62 */ { kind: 'when', file, line: 627, column: 14, text: 'candidates() != {}', reason: 'no candidate is left' },
+  /* 63 */ { kind: 'when', file, line: 628, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
+  /* 64 */ { kind: 'when', file, line: 632, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'the join adds nothing to this node\'s sets' },
+  /* 65 */ { kind: 'when', file, line: 633, column: 12, text: 'peer not in failed', reason: 'it has failed' },
+  /* 66 */ { kind: 'when', file, line: 636, column: 12, text: 'isCurrent or config.answersStaleJoins', reason: 'the join lists this node as failed but predates its ring' },
+  /* 67 */ { kind: 'when', file, line: 640, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
+  /* 68 */ { kind: 'assign', file, line: 641, column: 7, text: 'proc := proc + theirs', field: 'proc' },
+  /* 69 */ { kind: 'assign', file, line: 642, column: 7, text: 'failed := failed + more', field: 'failed' },
+  /* 70 */ { kind: 'if', file, line: 655, column: 8, text: 'not oldSaved' },
+  /* 71 */ { kind: 'assign', file, line: 656, column: 7, text: 'oldRing := ring', field: 'oldRing' },
+  /* 72 */ { kind: 'assign', file, line: 657, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
+  /* 73 */ { kind: 'assign', file, line: 659, column: 5, text: 'become Commit', field: 'phase' },
+  /* 74 */ { kind: 'assign', file, line: 660, column: 5, text: 'oldAru := aru', field: 'oldAru' },
+  /* 75 */ { kind: 'assign', file, line: 661, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
+  /* 76 */ { kind: 'assign', file, line: 664, column: 5, text: 'received := entries[c.index].received', field: 'received' },
+  /* 77 */ { kind: 'assign', file, line: 665, column: 5, text: 'ring := c.ring', field: 'ring' },
+  /* 78 */ { kind: 'assign', file, line: 666, column: 5, text: 'stored := c.ring.seq', field: 'stored' },
+  /* 79 */ { kind: 'assign', file, line: 667, column: 5, text: 'heardSeq := max(heardSeq, c.ring.seq)', field: 'heardSeq' },
+  /* 80 */ { kind: 'assign', file, line: 668, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 81 */ { kind: 'assign', file, line: 669, column: 5, text: 'sentLast := 0', field: 'sentLast' },
+  /* 82 */ { kind: 'assign', file, line: 670, column: 5, text: 'waitedLast := 0', field: 'waitedLast' },
+  /* 83 */ { kind: 'assign', file, line: 672, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
+  /* 84 */ { kind: 'assign', file, line: 711, column: 5, text: 'become Recovery', field: 'phase' },
+  /* 85 */ { kind: 'assign', file, line: 712, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
+  /* 86 */ { kind: 'assign', file, line: 713, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
+  /* 87 */ { kind: 'assign', file, line: 714, column: 5, text: 'received := hadReceived', field: 'received' },
+  /* 88 */ { kind: 'assign', file, line: 715, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 89 */ { kind: 'assign', file, line: 716, column: 5, text: 'entries := c.entries', field: 'entries' },
+  /* 90 */ { kind: 'if', file, line: 718, column: 8, text: 'exists n, e in ours: not e.received' },
+  /* 91 */ { kind: 'assign', file, line: 720, column: 7, text: 'owed := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
+  /* 92 */ { kind: 'assign', file, line: 722, column: 5, text: 'fresh := {}', field: 'fresh' },
+  /* 93 */ { kind: 'assign', file, line: 723, column: 5, text: 'aru := 0', field: 'aru' },
+  /* 94 */ { kind: 'assign', file, line: 724, column: 5, text: 'high := 0', field: 'high' },
+  /* 95 */ { kind: 'assign', file, line: 725, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 96 */ { kind: 'assign', file, line: 726, column: 5, text: 'stuck := 0', field: 'stuck' },
+  /* 97 */ { kind: 'assign', file, line: 727, column: 5, text: 'myHop := -1', field: 'myHop' },
+  /* 98 */ { kind: 'assign', file, line: 728, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 99 */ { kind: 'assign', file, line: 729, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, after(joining, self))', field: 'saved' },
+  /* 100 */ { kind: 'where', file, line: 769, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
+  /* 101 */ { kind: 'assign', file, line: 775, column: 5, text: 'store := old', field: 'store' },
+  /* 102 */ { kind: 'assign', file, line: 777, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
+  /* 103 */ { kind: 'assign', file, line: 780, column: 5, text: 'waiting := true', field: 'waiting' },
+  /* 104 */ { kind: 'assign', file, line: 786, column: 7, text: 'delivered := s', field: 'delivered' },
+  /* 105 */ { kind: 'if', file, line: 787, column: 10, text: 'm.from in transitional or not gap' },
+  /* 106 */ { kind: 'assign', file, line: 789, column: 5, text: 'become Operational', field: 'phase' },
+  /* 107 */ { kind: 'assign', file, line: 790, column: 5, text: 'joining := list', field: 'joining' },
+  /* 108 */ { kind: 'assign', file, line: 791, column: 5, text: 'members := { n for n in list }', field: 'members' },
+  /* 109 */ { kind: 'assign', file, line: 792, column: 5, text: 'proc := members', field: 'proc' },
+  /* 110 */ { kind: 'assign', file, line: 793, column: 5, text: 'failed := {}', field: 'failed' },
+  /* 111 */ { kind: 'assign', file, line: 794, column: 5, text: 'oldRing := ring', field: 'oldRing' },
+  /* 112 */ { kind: 'assign', file, line: 795, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
+  /* 113 */ { kind: 'assign', file, line: 796, column: 5, text: 'gaveUp := false', field: 'gaveUp' },
+  /* 114 */ { kind: 'assign', file, line: 799, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
+  /* 115 */ { kind: 'assign', file, line: 800, column: 5, text: 'aru := upTo', field: 'aru' },
+  /* 116 */ { kind: 'assign', file, line: 801, column: 5, text: 'high := top', field: 'high' },
+  /* 117 */ { kind: 'assign', file, line: 802, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
+  /* 118 */ { kind: 'assign', file, line: 803, column: 5, text: 'released := delivered', field: 'released' },
+  /* 119 */ { kind: 'assign', file, line: 804, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
+  /* 120 */ { kind: 'assign', file, line: 805, column: 5, text: 'lastAru := 0', field: 'lastAru' },
+  /* 121 */ { kind: 'assign', file, line: 232, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 122 */ { kind: 'assign', file, line: 233, column: 5, text: 'heardSeq := stored + 1', field: 'heardSeq' },
+  /* 123 */ { kind: 'when', file, line: 241, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 124 */ { kind: 'when', file, line: 242, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 125 */ { kind: 'when', file, line: 244, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 126 */ { kind: 'assign', file, line: 246, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 127 */ { kind: 'if', file, line: 249, column: 8, text: 'phase == Operational' },
+  /* 128 */ { kind: 'assign', file, line: 250, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 129 */ { kind: 'if', file, line: 264, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 130 */ { kind: 'assign', file, line: 264, column: 86, text: 'held := false', field: 'held' },
+  /* 131 */ { kind: 'if', file, line: 266, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 132 */ { kind: 'assign', file, line: 274, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 133 */ { kind: 'assign', file, line: 275, column: 5, text: 'waitedLast := queued', field: 'waitedLast' },
+  /* 134 */ { kind: 'if', file, line: 276, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 135 */ { kind: 'assign', file, line: 279, column: 5, text: 'stuck := if t.aru == before and t.aruBy != None then stuck + 1 else 0', field: 'stuck' },
+  /* 136 */ { kind: 'if', file, line: 280, column: 8, text: 'stuck > config.failToReceive and t.aruBy == Some(self)' },
+  /* 137 */ { kind: 'assign', file, line: 281, column: 7, text: 'gaveUp := true', field: 'gaveUp' },
+  /* 138 */ { kind: 'assign', file, line: 282, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 139 */ { kind: 'if', file, line: 284, column: 10, text: 'phase == Recovery' },
+  /* 140 */ { kind: 'assign', file, line: 287, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 141 */ { kind: 'if', file, line: 289, column: 10, text: 'phase == Recovery' },
+  /* 142 */ { kind: 'assign', file, line: 290, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 143 */ { kind: 'if', file, line: 292, column: 10, text: 'not holds' },
+  /* 144 */ { kind: 'if', file, line: 293, column: 10, text: 'phase == Operational' },
+  /* 145 */ { kind: 'if', file, line: 296, column: 10, text: 'holds' },
+  /* 146 */ { kind: 'when', file, line: 424, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 147 */ { kind: 'assign', file, line: 425, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 148 */ { kind: 'if', file, line: 426, column: 8, text: 'isRep()' },
+  /* 149 */ { kind: 'when', file, line: 432, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 150 */ { kind: 'assign', file, line: 433, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 151 */ { kind: 'if', file, line: 437, column: 8, text: 'of.ring != ring' },
+  /* 152 */ { kind: 'assign', file, line: 438, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 153 */ { kind: 'if', file, line: 446, column: 8, text: 'of.ring != ring' },
+  /* 154 */ { kind: 'when', file, line: 447, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
+  /* 155 */ { kind: 'assign', file, line: 448, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 156 */ { kind: 'when', file, line: 456, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 157 */ { kind: 'when', file, line: 457, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 158 */ { kind: 'if', file, line: 458, column: 8, text: 'of.seq <= 16_384 and of.seq not in fresh' },
+  /* 159 */ { kind: 'assign', file, line: 459, column: 7, text: 'fresh[of.seq] := of', field: 'fresh' },
+  /* 160 */ { kind: 'assign', file, line: 460, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 161 */ { kind: 'if', file, line: 488, column: 8, text: 'first' },
+  /* 162 */ { kind: 'assign', file, line: 488, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 163 */ { kind: 'assign', file, line: 488, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 164 */ { kind: 'if', file, line: 495, column: 8, text: 'first' },
+  /* 165 */ { kind: 'assign', file, line: 495, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 166 */ { kind: 'assign', file, line: 495, column: 40, text: 'queue := next', field: 'queue' },
+  /* 167 */ { kind: 'when', file, line: 500, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 168 */ { kind: 'assign', file, line: 501, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 169 */ { kind: 'if', file, line: 502, column: 8, text: 'queue != []' },
+  /* 170 */ { kind: 'when', file, line: 531, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 171 */ { kind: 'when', file, line: 537, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 172 */ { kind: 'assign', file, line: 538, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 173 */ { kind: 'when', file, line: 542, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 174 */ { kind: 'when', file, line: 543, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 175 */ { kind: 'assign', file, line: 544, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 176 */ { kind: 'assign', file, line: 590, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
+  /* 177 */ { kind: 'when', file, line: 591, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 178 */ { kind: 'when', file, line: 592, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 179 */ { kind: 'if', file, line: 594, column: 8, text: 'phase == Operational' },
+  /* 180 */ { kind: 'assign', file, line: 597, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
+  /* 181 */ { kind: 'assign', file, line: 601, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
+  /* 182 */ { kind: 'when', file, line: 602, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 183 */ { kind: 'assign', file, line: 607, column: 5, text: 'heardSeq := max(heardSeq, ringSeq)', field: 'heardSeq' },
+  /* 184 */ { kind: 'when', file, line: 608, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 185 */ { kind: 'when', file, line: 688, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 186 */ { kind: 'when', file, line: 689, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 187 */ { kind: 'when', file, line: 690, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 188 */ { kind: 'when', file, line: 697, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 189 */ { kind: 'when', file, line: 698, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 190 */ { kind: 'when', file, line: 736, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 191 */ { kind: 'assign', file, line: 737, column: 5, text: 'originated := true', field: 'originated' },
+  /* 192 */ { kind: 'assign', file, line: 738, column: 5, text: 'flagged := owed != []', field: 'flagged' },
+  /* 193 */ { kind: 'assign', file, line: 739, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: owed != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1864,7 +1953,7 @@ const rules: Rules<EvsConfig, EvsState> = {
   draft: (before, write) => produce<EvsState, Open<EvsState>>(before, write),
 }
 
-/** spec/totem/evs.mu:71 */
+/** spec/totem/evs.mu:105 */
 export const Evs: Machine<EvsConfig, EvsState, {
   hears: Send | SendTogether | SyncDone | Leave,
   emits: Sequenced | Delivered | GatherEntered | Moved | Installed,
@@ -1873,7 +1962,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '41545ceee93fc9d0372836eb0798ef218fc29a612ac1a7888ee90e172a4f9d70',
+  hash: '69a36f9eb781e42e893828810935a9c9f8cd746dcc9e5915eba4e27b96fabdc8',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

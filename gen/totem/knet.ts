@@ -43,20 +43,33 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 /**
- * The links below a ring, as kronosnet (libknet 1.x) has them on the wire: which are up, which one a message takes, which
- * message is a duplicate, how large a datagram may be, and which key seals it. Bytes and cryptography are the host's: a frame
- * comes here once it is opened and its address is checked. Nothing is ever sent again; that is left to Totem.
+ * The links below a ring, compatible on the wire with kronosnet (libknet 1.x). `Links` tracks which links are up, chooses links for
+ * each message and discards duplicates. `PathMtu` finds the largest datagram of each path, and `Rekeying` chooses the key. The host
+ * does the encoding and cryptography: it passes a frame in as a signal (ping, pong, data or probe) after decrypting it and checking
+ * its address. Retransmission is left to Totem.
+ *
+ * A normal run: each node pings every peer on every link. After enough pongs the link is up, and the search for its MTU starts.
+ * `Submit` numbers a message, and `Carry` names its paths. The receiver answers `GotData` with `Accepted`, or with `Discarded` for a
+ * duplicate. A link whose pongs stop goes down, and messages take the next one.
+ *
+ * Invariants, with their property names and models (totem/models/knet):
+ *
+ * - No message is accepted twice, and no new one is discarded: `neverTwice` and `noneLost`, in `KnetLossy`, `KnetWraps` and
+ * `KnetRestart`. `KnetReplay` and `KnetShortLife` show the exceptions around a restart.
+ * - Messages take only links that are up, and a working link comes up: `oneThatIsUp` in `KnetPassive`, `comesUp` in `KnetComesUp`.
+ * - A search on a stable path finds its exact MTU: `exact`, in `KnetMtu`.
+ * - Peers can decrypt each other's frames throughout a key change: `noGap`, in `KnetRekey`.
  */
 
 const file = 'spec/totem/knet.mu'
 const { delay, div, int, itemAt, maxOf, mod, valueAt } = partialOps(file)
 
-/** One link to one peer. (spec/totem/knet.mu:6) */
+/** One link to one peer. (spec/totem/knet.mu:19) */
 export type Path = Rec & { readonly peer: NodeId; readonly link: number }
 
 /**
- * `pongCount`: a link is up with one pong more than this. `leastMtu`, `mostMtu`: sizes of IP packets, in bytes.
- * (spec/totem/knet.mu:9)
+ * A link comes up after `pongCount` + 1 pongs. `leastMtu` and `mostMtu` are sizes of IP packets, in bytes.
+ * (spec/totem/knet.mu:22)
  */
 export type LinkOptions = Rec & {
   readonly priority: number
@@ -67,16 +80,19 @@ export type LinkOptions = Rec & {
   readonly mostMtu: number
 }
 
-/** Which of the links that are up a message takes: the best one, all, or each in turn. (spec/totem/knet.mu:12) */
+/** Which of the links that are up a message takes: the best one, all, or each in turn. (spec/totem/knet.mu:25) */
 export type LinkMode = 'Passive' | 'Active' | 'RoundRobin'
 
-/** Why a frame goes no further. (spec/totem/knet.mu:15) */
+/** The reason for discarding a frame. (spec/totem/knet.mu:28) */
 export type Discard = 'Duplicate' | 'StalePong' | 'Unreachable'
 
-/** Down: a message for these peers. `Carry` says with which number and over what. (spec/totem/knet.mu:18) */
+/**
+ * Down: send a message to these peers. `Carry` answers with its sequence number and paths.
+ * (spec/totem/knet.mu:31)
+ */
 export type Submit = Rec & { readonly kind: 'Submit'; readonly receivers: SortedSet<NodeId> }
 
-/** spec/totem/knet.mu:19 */
+/** spec/totem/knet.mu:32 */
 export type Carry = Rec & {
   readonly kind: 'Carry'
   readonly seq: number
@@ -84,24 +100,24 @@ export type Carry = Rec & {
   readonly overUdpu: SortedSet<NodeId>
 }
 
-/** Up: a whole message. It is `Accepted` or `Discarded`. (spec/totem/knet.mu:21) */
+/** Up: a whole message. It is `Accepted` or `Discarded`. (spec/totem/knet.mu:34) */
 export type GotData = Rec & { readonly kind: 'GotData'; readonly path: Path; readonly seq: number }
 
-/** spec/totem/knet.mu:22 */
+/** spec/totem/knet.mu:35 */
 export type Accepted = Rec & { readonly kind: 'Accepted' }
 
-/** spec/totem/knet.mu:23 */
+/** spec/totem/knet.mu:36 */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly reason: Discard }
 
 /**
- * Up: a message without a frame of knet, as earlier releases of Muster send whatever their configuration says.
- * (spec/totem/knet.mu:25)
+ * Up: a message without a knet frame. Earlier releases of Muster send these regardless of their configuration.
+ * (spec/totem/knet.mu:38)
  */
 export type GotUdpu = Rec & { readonly kind: 'GotUdpu'; readonly peer: NodeId }
 
 /**
  * `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
- * (spec/totem/knet.mu:28)
+ * (spec/totem/knet.mu:41)
  */
 export type SendPing = Rec & {
   readonly kind: 'SendPing'
@@ -111,7 +127,7 @@ export type SendPing = Rec & {
   readonly timed: boolean
 }
 
-/** spec/totem/knet.mu:29 */
+/** spec/totem/knet.mu:42 */
 export type GotPing = Rec & {
   readonly kind: 'GotPing'
   readonly path: Path
@@ -119,63 +135,66 @@ export type GotPing = Rec & {
   readonly seq: number
 }
 
-/** spec/totem/knet.mu:30 */
+/** spec/totem/knet.mu:43 */
 export type SendPong = Rec & { readonly kind: 'SendPong'; readonly path: Path; readonly stamp: number }
 
-/** spec/totem/knet.mu:31 */
+/** spec/totem/knet.mu:44 */
 export type GotPong = Rec & { readonly kind: 'GotPong'; readonly path: Path; readonly stamp: number }
 
-/** Down: the host has configured other peers, links or options. (spec/totem/knet.mu:34) */
+/** Down: the host has configured other peers, links or options. (spec/totem/knet.mu:47) */
 export type Relinked = Rec & { readonly kind: 'Relinked' }
 
-/** spec/totem/knet.mu:35 */
+/** spec/totem/knet.mu:48 */
 export type LinkUp = Rec & { readonly kind: 'LinkUp'; readonly path: Path }
 
-/** spec/totem/knet.mu:36 */
+/** spec/totem/knet.mu:49 */
 export type LinkDown = Rec & { readonly kind: 'LinkDown'; readonly path: Path }
 
-/** Out: the peer counts anew, and fragments that it sent before belong to nothing. (spec/totem/knet.mu:38) */
+/**
+ * Output: the peer has restarted its numbering, so the host must discard its earlier fragments.
+ * (spec/totem/knet.mu:51)
+ */
 export type Renumbered = Rec & { readonly kind: 'Renumbered'; readonly peer: NodeId }
 
 /**
- * Numbers that did not come, both ends included. Most never will: a sender has one counter for all its peers.
- * (spec/totem/knet.mu:43)
+ * An inclusive range of sequence numbers that were not received. Most never arrive, since a sender has one counter for all its peers.
+ * (spec/totem/knet.mu:56)
  */
 export type Gap = Rec & { readonly low: number; readonly high: number }
 
 /**
- * Everything up to `newest` came, but for the gaps. These numbers do not wrap; those on the wire do.
- * (spec/totem/knet.mu:45)
+ * All numbers up to `newest` were received, except for the gaps. Unlike the numbers on the wire, these do not wrap.
+ * (spec/totem/knet.mu:58)
  */
 export type Seen = Rec & { readonly newest: number; readonly gaps: List<Gap> }
 
 /**
- * Only a pong with a stamp above `answered` counts. `misses`: how often the wait for one has run out since the last.
- * (spec/totem/knet.mu:72)
+ * Only a pong with a stamp above `answered` counts. `misses` counts the timeouts since the last pong.
+ * (spec/totem/knet.mu:85)
  */
 export type Health = Rec & { readonly pongs: number; readonly answered: number; readonly misses: number }
 
-/** What the latest ping of a peer said. (spec/totem/knet.mu:75) */
+/** The contents of a peer's latest ping. (spec/totem/knet.mu:88) */
 export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
 
-/** `bytes`: of the whole IP packet. (spec/totem/knet.mu:278) */
+/** `bytes` is the size of the whole IP packet. (spec/totem/knet.mu:292) */
 export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:279 */
+/** spec/totem/knet.mu:293 */
 export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:280 */
+/** spec/totem/knet.mu:294 */
 export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:281 */
+/** spec/totem/knet.mu:295 */
 export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** Out: a search has ended with another size than it began with. (spec/totem/knet.mu:283) */
+/** Output: a search has ended with a different MTU. (spec/totem/knet.mu:297) */
 export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
 
 /**
- * `good` gets through, `bad` does not, `trying` is under way; `before` was the MTU when the search began.
- * (spec/totem/knet.mu:286)
+ * A binary search: size `good` passes, `bad` does not, and `trying` is being probed. `before` was the MTU when the search began.
+ * (spec/totem/knet.mu:300)
  */
 export type Search = Rec & {
   readonly good: number
@@ -186,17 +205,20 @@ export type Search = Rec & {
 
 /**
  * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
- * (spec/totem/knet.mu:350)
+ * (spec/totem/knet.mu:364)
  */
 export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
 
-/** Down: corosync says over the ring that every member has read it. (spec/totem/knet.mu:352) */
+/**
+ * Down: a message on the ring has announced that every member has loaded the new generation.
+ * (spec/totem/knet.mu:366)
+ */
 export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
 
-/** Up: a peer's frame opened with this generation. (spec/totem/knet.mu:354) */
+/** Up: a peer's frame was decrypted with this generation. (spec/totem/knet.mu:368) */
 export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
 
-/** Out: from now on only the newest generation opens anything. (spec/totem/knet.mu:356) */
+/** Output: from now on the host decrypts only with the newest generation. (spec/totem/knet.mu:370) */
 export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
 
 export const PathShape: RecordShape = {
@@ -450,76 +472,78 @@ const SendProbe$ = maker<SendProbe>('kind', 'path', 'bytes')
 const linger$ = maker<Named>('kind')
 const KeysRetired$ = maker<KeysRetired>('kind')
 
-/** A message that is overtaken by more gaps than these is taken for a duplicate. */
+/** At least this many gaps are kept. A late message from a dropped gap is treated as a duplicate. */
 export const mostGaps: number = 64
 
 /**
  * How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind.
- * (spec/totem/knet.mu:51)
+ * (spec/totem/knet.mu:64)
  */
 export function ahead(seq: number, base: number, numbers: number): number {
   return int(
-    mod(int(int(seq - base, '51:53') + div(numbers, 2, '51:66'), '51:53'), numbers, '51:52') - div(numbers, 2, '51:95'),
-    '51:52',
+    mod(int(int(seq - base, '64:53') + div(numbers, 2, '64:66'), '64:53'), numbers, '64:52') - div(numbers, 2, '64:95'),
+    '64:52',
   )
 }
 
-/** spec/totem/knet.mu:53 */
+/** spec/totem/knet.mu:66 */
 export function isNew(seen: Seen, n: number): boolean {
   return n > seen.newest || seen.gaps.items.some(gap => gap.low <= n && n <= gap.high)
 }
 
-/** spec/totem/knet.mu:55 */
+/** spec/totem/knet.mu:68 */
 export function latest(gaps: List<Gap>): List<Gap> {
-  return size(gaps) > int(2 * mostGaps, '55:57') ? drop(gaps, int(size(gaps) - mostGaps, '55:86')) : gaps
+  return size(gaps) > int(2 * mostGaps, '68:57') ? drop(gaps, int(size(gaps) - mostGaps, '68:86')) : gaps
 }
 
-/** The sender has got as far as `n`, and none of these came. (spec/totem/knet.mu:58) */
+/** Advances the window to `n`, and records all numbers passed as a gap. (spec/totem/knet.mu:71) */
 export function skipped(seen: Seen, n: number): Seen {
-  return Seen$({ newest: n, gaps: latest(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '58:91'), high: n }))) })
+  return Seen$({ newest: n, gaps: latest(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '71:91'), high: n }))) })
 }
 
-/** After a number that is new. (spec/totem/knet.mu:61) */
+/** Records the receipt of the new number `n`. (spec/totem/knet.mu:74) */
 export function marked(seen: Seen, n: number): Seen {
-  if (n === int(seen.newest + 1, '62:11')) {
+  if (n === int(seen.newest + 1, '75:11')) {
     return alter(seen, { newest: n })
   }
   if (n > seen.newest) {
-    return alter(skipped(seen, int(n - 1, '63:45')), { newest: n })
+    return alter(skipped(seen, int(n - 1, '76:45')), { newest: n })
   }
   const below = new List<Gap>(
     seen.gaps.items.filter(gap => gap.low < n).map(
-      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '64:43')) })
+      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '77:43')) })
     ),
   )
   const above = new List<Gap>(
     seen.gaps.items.filter(gap2 => gap2.high > n).map(
-      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '65:33')), high: gap2.high })
+      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '78:33')), high: gap2.high })
     ),
   )
   return alter(seen, { gaps: latest(concat(below, above)) })
 }
 
 export interface LinksConfig {
-  /** Without this node. */
+  /** The other nodes. */
   readonly peers: SortedSet<NodeId>
   readonly links: SortedMap<number, LinkOptions>
   readonly mode: LinkMode
-  /** So many pings go unanswered within a link's timeout before it is down. libknet sends one or two. */
+  /** A link goes down after this many unanswered pings, spread over its timeout. libknet sends one or two. */
   readonly tries: number
-  /** The last link to a peer has so many times as long: there is none to switch to, and the peer may only be busy. */
+  /** Multiplies `tries` for the last link to a peer: there is no link to switch to, and the peer may only be busy. */
   readonly lastChance: number
   /** Sequence numbers wrap here. */
   readonly numbers: number
-  /** No ping is overtaken by so many messages, and no peer is left without a ping for more. */
+  /**
+   * The node pings all peers after every `stride` messages. The protocol assumes that fewer messages than this overtake a ping.
+   */
   readonly stride: number
-  /** The stamp to begin with. A host that keeps nothing on disk gives its monotonic clock in microseconds. */
+  /** The initial stamp. A host without persistent state passes its monotonic clock in microseconds. */
   readonly epoch: number
 }
 
 export interface LinksState {
   readonly clock: number
-  /** Pongs to an earlier life do not count. */
+  /** The value of `clock` at process start. Pongs to an earlier incarnation do not count. */
   readonly born: number
   readonly seq: number
   readonly health: SortedMap<Path, Health>
@@ -535,14 +559,16 @@ type LinksGiven = Given<LinksConfig>
 type LinksReading = Reading<LinksConfig, LinksState>
 type LinksWork = Work<LinksConfig, LinksState>
 
-/** Both are armed for what the options of their link say. */
+/** Both timers are armed with durations from their link's options, not with these defaults. */
 type Beat = Rec & { readonly kind: 'beat'; readonly link: number }
 const beat = (link: number): Beat => beat$({ kind: 'beat', link })
 
 type Pong = Rec & { readonly kind: 'pong'; readonly path: Path }
 const pong = (path: Path): Pong => pong$({ kind: 'pong', path })
 
-/** Runs while a peer's stamps rise. After it any stamp is believed: a machine that boots begins its clock anew. */
+/**
+ * While this timer runs, the peer's stamps must rise. Afterwards any stamp is accepted, since a reboot resets the peer's clock.
+ */
 type Trust = Rec & { readonly kind: 'trust'; readonly peer: NodeId }
 const trust = (peer: NodeId): Trust => trust$({ kind: 'trust', peer })
 
@@ -585,14 +611,14 @@ function reactOfLinks(name: string): Reaction<LinksWork> {
     .with('GotPong', () => (x, { body }) => onGotPong(x, body as GotPong))
     .with('pong', () => (x, { body }) => onPong(x, body as Pong))
     .with('GotPing', () => (x, { body }) => onGotPing(x, body as GotPing))
-    .with('trust', () => ignoring('it is only asked whether it runs'))
+    .with('trust', () => ignoring('the timer is only read with armed()'))
     .with('Submit', () => (x, { body }) => onSubmit(x, body as Submit))
     .with('GotData', () => (x, { body }) => onGotData(x, body as GotData))
     .with('GotUdpu', () => (x, { body }) => onGotUdpu(x, body as GotUdpu))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:127 */
+/** spec/totem/knet.mu:141 */
 function onStart(x: LinksWork): void {
   const { config, state } = x
   state.born = x.wrote(7, state.clock)
@@ -601,14 +627,17 @@ function onStart(x: LinksWork): void {
   }
 }
 
-/** spec/totem/knet.mu:131 */
+/** spec/totem/knet.mu:145 */
 function onBeat(x: LinksWork, { link }: Beat): void {
   const { config } = x
   if (!x.asked(8, has(config.links, link))) return x.refuse(8) // the link was removed
   heartbeat(x, link)
 }
 
-/** What was removed is not pinged, so no missing pong would take it down. (spec/totem/knet.mu:141) */
+/**
+ * A removed link is no longer pinged, so no timeout would take it down. This handler does.
+ * (spec/totem/knet.mu:155)
+ */
 function onRelinked(x: LinksWork): void {
   const { config, state } = x
   state.health = x.wrote(9, keepPairs(state.health, (path, known) => isConfigured(x, path)))
@@ -626,43 +655,43 @@ function onRelinked(x: LinksWork): void {
   }
 }
 
-/** spec/totem/knet.mu:162 */
+/** spec/totem/knet.mu:176 */
 function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   const { config, state } = x
   const before2 = healthOf(x, path)
   if (x.asked(13, stamp <= before2.answered || stamp > state.clock)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
   } else {
-    const enough = int(valueAt(config.links, path.link, '167:20').pongCount + 1, '167:20')
+    const enough = int(valueAt(config.links, path.link, '181:20').pongCount + 1, '181:20')
     state.health = x.wrote(
       14,
       put(
         state.health,
         path,
-        Health$({ pongs: Math.min(int(before2.pongs + 1, '168:41'), enough), answered: stamp, misses: 0 }),
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '182:41'), enough), answered: stamp, misses: 0 }),
       ),
     )
     x.cancel(pong(path))
-    if (x.asked(15, valueAt(state.health, path, '170:10').pongs === enough)) {
+    if (x.asked(15, valueAt(state.health, path, '184:10').pongs === enough)) {
       raise(x, path)
     }
   }
 }
 
-/** spec/totem/knet.mu:174 */
+/** spec/totem/knet.mu:188 */
 function onPong(x: LinksWork, { path }: Pong): void {
   const { config, state } = x
   if (!x.asked(16, isConfigured(x, path))) return x.refuse(16) // the link or the peer was removed
-  const misses = int(healthOf(x, path).misses + 1, '176:18')
+  const misses = int(healthOf(x, path).misses + 1, '190:18')
   const allowed: number = same(linksTo(x, path.peer), List.of<number>(path.link))
-    ? int(config.tries * config.lastChance, '177:61')
+    ? int(config.tries * config.lastChance, '191:61')
     : config.tries
   if (x.asked(17, misses < allowed)) {
     state.health = x.wrote(18, put(state.health, path, alter(healthOf(x, path), { misses })))
     if (x.asked(19, isUp(x, path))) {
       ping(x, path, true)
     } else {
-      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '183:37')), '183:9'))
+      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '197:37')), '197:9'))
     }
   } else {
     state.health = x.wrote(20, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
@@ -670,15 +699,15 @@ function onPong(x: LinksWork, { path }: Pong): void {
   }
 }
 
-/** spec/totem/knet.mu:203 */
+/** spec/totem/knet.mu:217 */
 function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   const { config, state } = x
   x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
   const peer = path.peer
-  // an old ping says nothing of the peer's numbers
+  // the ping is older than the peer's last one
   if (!x.asked(
     21,
-    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '206:44').stamp,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '220:44').stamp,
   )) return x.refuse(21)
   if (x.asked(22, countsAnew(x, peer, theirs))) {
     state.windows = x.wrote(23, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
@@ -690,8 +719,8 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
         state.windows,
         peer,
         skipped(
-          valueAt(state.windows, peer, '211:32'),
-          int(valueAt(state.windows, peer, '211:47').newest + lead(x, peer, theirs), '211:47'),
+          valueAt(state.windows, peer, '225:32'),
+          int(valueAt(state.windows, peer, '225:47').newest + lead(x, peer, theirs), '225:47'),
         ),
       ),
     )
@@ -699,37 +728,37 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   state.heard = x.wrote(26, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
   x.arm(
     trust(peer),
-    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '115:33'), '115:29'), '214:5'),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '128:33'), '128:29'), '228:5'),
   )
 }
 
-/** spec/totem/knet.mu:228 */
+/** spec/totem/knet.mu:242 */
 function onSubmit(x: LinksWork, { receivers }: Submit): void {
   const { config, state } = x
   let paths: List<Path> = List.of<Path>()
   for (const peer of receivers.items) {
     const links = linksTo(x, peer)
     for (const link of links.items) {
-      if (x.asked(27, config.mode === 'Active' || link === itemAt(links, 0, '233:45'))) {
+      if (x.asked(27, config.mode === 'Active' || link === itemAt(links, 0, '247:45'))) {
         paths = append(paths, Path$({ peer, link }))
       }
     }
     if (x.asked(28, config.mode === 'RoundRobin' && size(links) > 1)) {
-      state.usable = x.wrote(29, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '236:48'))))
+      state.usable = x.wrote(29, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '250:48'))))
     }
   }
   if (x.asked(30, size(paths) !== 0)) {
-    state.seq = x.wrote(31, int(mod(state.seq, int(config.numbers - 1, '240:38'), '240:29') + 1, '240:29'))
+    state.seq = x.wrote(31, int(mod(state.seq, int(config.numbers - 1, '254:38'), '254:29') + 1, '254:29'))
   }
   x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
-  if (x.asked(32, size(paths) !== 0 && mod(state.seq, config.stride, '242:24') === 0)) {
+  if (x.asked(32, size(paths) !== 0 && mod(state.seq, config.stride, '256:24') === 0)) {
     for (const link2 of keysOf(config.links).items) {
       pingAll(x, link2, false)
     }
   }
 }
 
-/** spec/totem/knet.mu:247 */
+/** spec/totem/knet.mu:261 */
 function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   const { config, state } = x
   const peer = path.peer
@@ -742,13 +771,13 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
         put(
           state.windows,
           peer,
-          skipped(Seen$({ newest: int(theirs - config.stride, '253:47'), gaps: List.of<Gap>() }), theirs),
+          skipped(Seen$({ newest: int(theirs - config.stride, '267:47'), gaps: List.of<Gap>() }), theirs),
         ),
       )
     }
-    const n = int(valueAt(state.windows, peer, '255:15').newest + lead(x, peer, theirs), '255:15')
-    if (x.asked(36, isNew(valueAt(state.windows, peer, '256:16'), n))) {
-      state.windows = x.wrote(37, put(state.windows, peer, marked(valueAt(state.windows, peer, '257:33'), n)))
+    const n = int(valueAt(state.windows, peer, '269:15').newest + lead(x, peer, theirs), '269:15')
+    if (x.asked(36, isNew(valueAt(state.windows, peer, '270:16'), n))) {
+      state.windows = x.wrote(37, put(state.windows, peer, marked(valueAt(state.windows, peer, '271:33'), n)))
       if (x.asked(38, size(linksTo(x, peer)) === 0)) {
         raise(x, path)
       }
@@ -759,22 +788,25 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   }
 }
 
-/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/totem/knet.mu:268) */
+/**
+ * A node uses udpu only towards a peer that used it first, because corosync would log each such datagram as an error.
+ * (spec/totem/knet.mu:282)
+ */
 function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   const { state } = x
-  if (!x.asked(39, size(linksTo(x, peer)) === 0)) return x.refuse(39) // it speaks knet
+  if (!x.asked(39, size(linksTo(x, peer)) === 0)) return x.refuse(39) // the peer has a knet link that is up
   state.udpu = x.wrote(40, union(state.udpu, setOf<NodeId>([peer])))
   x.emit(Accepted$({ kind: 'Accepted' }))
 }
 
-/** spec/totem/knet.mu:135 */
+/** spec/totem/knet.mu:149 */
 function heartbeat(x: LinksWork, link: number): void {
   const { config } = x
   pingAll(x, link, true)
-  x.arm(beat(link), delay(valueAt(config.links, link, '137:24').interval, '137:5'))
+  x.arm(beat(link), delay(valueAt(config.links, link, '151:24').interval, '151:5'))
 }
 
-/** spec/totem/knet.mu:153 */
+/** spec/totem/knet.mu:167 */
 function pingAll(x: LinksWork, link: number, timed: boolean): void {
   const { config } = x
   for (const peer of config.peers.items) {
@@ -782,17 +814,17 @@ function pingAll(x: LinksWork, link: number, timed: boolean): void {
   }
 }
 
-/** spec/totem/knet.mu:156 */
+/** spec/totem/knet.mu:170 */
 function ping(x: LinksWork, path: Path, timed: boolean): void {
   const { config, state } = x
-  state.clock = x.wrote(0, int(state.clock + 1, '157:14'))
+  state.clock = x.wrote(0, int(state.clock + 1, '171:14'))
   x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
   if (x.asked(1, !has(state.armed, pong(path)))) {
-    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '159:60')), '159:32'))
+    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '173:60')), '173:32'))
   }
 }
 
-/** spec/totem/knet.mu:191 */
+/** spec/totem/knet.mu:205 */
 function raise(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(2, !isUp(x, path))) return // it is up already
@@ -802,7 +834,7 @@ function raise(x: LinksWork, path: Path): void {
   x.emit(LinkUp$({ kind: 'LinkUp', path }))
 }
 
-/** spec/totem/knet.mu:197 */
+/** spec/totem/knet.mu:211 */
 function lower(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(5, isUp(x, path))) return // it is down already
@@ -815,53 +847,56 @@ function lower(x: LinksWork, path: Path): void {
 }
 
 /**
- * The timeout counts from the last pong, this from the ping after it: a node that was held up itself blames no link.
- * (spec/totem/knet.mu:118)
+ * Returns the wait for one pong. It counts from the ping, not from the last pong, so that a node that was itself delayed does not
+ * take the link down. (spec/totem/knet.mu:132)
  */
 function patience({ config }: LinksGiven, options: LinkOptions): number {
   return div(
-    Math.max(int(options.timeout - options.interval, '119:9'), div(options.timeout, 2, '119:45')),
+    Math.max(int(options.timeout - options.interval, '133:9'), div(options.timeout, 2, '133:45')),
     config.tries,
-    '119:5',
+    '133:5',
   )
 }
 
-/** spec/totem/knet.mu:120 */
+/** spec/totem/knet.mu:134 */
 function healthOf({ state }: LinksReading, path: Path): Health {
   return get(state.health, path) ?? Health$({ pongs: 0, answered: state.born, misses: 0 })
 }
 
-/** spec/totem/knet.mu:121 */
+/** spec/totem/knet.mu:135 */
 function linksTo({ state }: LinksReading, peer: NodeId): List<number> {
   return get(state.usable, peer) ?? List.of<number>()
 }
 
-/** spec/totem/knet.mu:122 */
+/** spec/totem/knet.mu:136 */
 function isUp(x: LinksReading, path: Path): boolean {
   return includes(linksTo(x, path.peer), path.link)
 }
 
-/** spec/totem/knet.mu:123 */
+/** spec/totem/knet.mu:137 */
 function isConfigured({ config }: LinksGiven, path: Path): boolean {
   return has(config.peers, path.peer) && has(config.links, path.link)
 }
 
-/** The highest priority first, and of equals the lowest number. (spec/totem/knet.mu:125) */
+/** Sorts links by descending priority, then by ascending number. (spec/totem/knet.mu:139) */
 function ranked({ config }: LinksGiven, links: List<number>): List<number> {
   return new List<number>(
     sortBy(
       links.items,
-      link => [int(link - int(8 * valueAt(config.links, link, '125:82').priority, '125:78'), '125:71')],
+      link => [int(link - int(8 * valueAt(config.links, link, '139:82').priority, '139:78'), '139:71')],
     ),
   )
 }
 
-/** spec/totem/knet.mu:218 */
+/** spec/totem/knet.mu:232 */
 function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
-  return ahead(theirs, valueAt(state.windows, peer, '218:57').newest, config.numbers)
+  return ahead(theirs, valueAt(state.windows, peer, '232:57').newest, config.numbers)
 }
 
-/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/totem/knet.mu:221) */
+/**
+ * Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards.
+ * (spec/totem/knet.mu:235)
+ */
 function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   const { config, state } = x
   if (!has(state.windows, peer) || lead(x, peer, theirs) < negate(config.stride)) {
@@ -870,7 +905,7 @@ function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   if (!has(state.heard, peer)) {
     return false
   }
-  const before2 = valueAt(state.heard, peer, '224:18').seq
+  const before2 = valueAt(state.heard, peer, '238:18').seq
   return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
 }
 
@@ -896,54 +931,54 @@ const settingsOfLinks: Settings<LinksConfig> = {
   requires: [
     { holds: ({ config }) => size(config.links) > 0, reason: 'there is no link' },
     {
-      holds: ({ config }) => int(2 * config.stride, '95:11') < config.numbers,
-      reason: 'peers could not tell a later number from an earlier one',
+      holds: ({ config }) => int(2 * config.stride, '108:11') < config.numbers,
+      reason: 'stride must be less than half of the sequence number range',
     },
   ],
 }
 
 const sitesOfLinks: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 157, column: 5, text: 'clock := clock + 1', field: 'clock' },
-  /* 1 */ { kind: 'if', file, line: 159, column: 8, text: 'not armed(pong(path))' },
-  /* 2 */ { kind: 'when', file, line: 192, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
-  /* 3 */ { kind: 'assign', file, line: 193, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
-  /* 4 */ { kind: 'assign', file, line: 194, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
-  /* 5 */ { kind: 'when', file, line: 198, column: 10, text: 'isUp(path)', reason: 'it is down already' },
-  /* 6 */ { kind: 'assign', file, line: 199, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
-  /* 7 */ { kind: 'assign', file, line: 128, column: 5, text: 'born := clock', field: 'born' },
-  /* 8 */ { kind: 'when', file, line: 132, column: 10, text: 'link in config.links', reason: 'the link was removed' },
-  /* 9 */ { kind: 'assign', file, line: 142, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
-  /* 10 */ { kind: 'if', file, line: 145, column: 12, text: 'not isConfigured(Path(peer, link))' },
-  /* 11 */ { kind: 'assign', file, line: 148, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
-  /* 12 */ { kind: 'assign', file, line: 149, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
-  /* 13 */ { kind: 'if', file, line: 164, column: 8, text: 'stamp <= before.answered or stamp > clock' },
-  /* 14 */ { kind: 'assign', file, line: 168, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
-  /* 15 */ { kind: 'if', file, line: 170, column: 10, text: 'health[path].pongs == enough' },
-  /* 16 */ { kind: 'when', file, line: 175, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
-  /* 17 */ { kind: 'if', file, line: 178, column: 8, text: 'misses < allowed' },
-  /* 18 */ { kind: 'assign', file, line: 179, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
-  /* 19 */ { kind: 'if', file, line: 180, column: 10, text: 'isUp(path)' },
-  /* 20 */ { kind: 'assign', file, line: 186, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
-  /* 21 */ { kind: 'when', file, line: 206, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
-  /* 22 */ { kind: 'if', file, line: 207, column: 8, text: 'countsAnew(peer, theirs)' },
-  /* 23 */ { kind: 'assign', file, line: 208, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
-  /* 24 */ { kind: 'if', file, line: 210, column: 15, text: 'lead(peer, theirs) >= config.stride' },
-  /* 25 */ { kind: 'assign', file, line: 211, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
-  /* 26 */ { kind: 'assign', file, line: 213, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
-  /* 27 */ { kind: 'if', file, line: 233, column: 12, text: 'config.mode == Active or link == links[0]' },
-  /* 28 */ { kind: 'if', file, line: 235, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
-  /* 29 */ { kind: 'assign', file, line: 236, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
-  /* 30 */ { kind: 'if', file, line: 240, column: 8, text: 'paths != []' },
-  /* 31 */ { kind: 'assign', file, line: 240, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
-  /* 32 */ { kind: 'if', file, line: 242, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
-  /* 33 */ { kind: 'if', file, line: 249, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
-  /* 34 */ { kind: 'if', file, line: 252, column: 10, text: 'peer not in windows' },
-  /* 35 */ { kind: 'assign', file, line: 253, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
-  /* 36 */ { kind: 'if', file, line: 256, column: 10, text: 'isNew(windows[peer], n)' },
-  /* 37 */ { kind: 'assign', file, line: 257, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
-  /* 38 */ { kind: 'if', file, line: 259, column: 12, text: 'linksTo(peer) == []' },
-  /* 39 */ { kind: 'when', file, line: 269, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
-  /* 40 */ { kind: 'assign', file, line: 270, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+  /* 0 */ { kind: 'assign', file, line: 171, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 173, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 206, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 207, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
+  /* 4 */ { kind: 'assign', file, line: 208, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
+  /* 5 */ { kind: 'when', file, line: 212, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 6 */ { kind: 'assign', file, line: 213, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 7 */ { kind: 'assign', file, line: 142, column: 5, text: 'born := clock', field: 'born' },
+  /* 8 */ { kind: 'when', file, line: 146, column: 10, text: 'link in config.links', reason: 'the link was removed' },
+  /* 9 */ { kind: 'assign', file, line: 156, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
+  /* 10 */ { kind: 'if', file, line: 159, column: 12, text: 'not isConfigured(Path(peer, link))' },
+  /* 11 */ { kind: 'assign', file, line: 162, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
+  /* 12 */ { kind: 'assign', file, line: 163, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
+  /* 13 */ { kind: 'if', file, line: 178, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 14 */ { kind: 'assign', file, line: 182, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 15 */ { kind: 'if', file, line: 184, column: 10, text: 'health[path].pongs == enough' },
+  /* 16 */ { kind: 'when', file, line: 189, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
+  /* 17 */ { kind: 'if', file, line: 192, column: 8, text: 'misses < allowed' },
+  /* 18 */ { kind: 'assign', file, line: 193, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 19 */ { kind: 'if', file, line: 194, column: 10, text: 'isUp(path)' },
+  /* 20 */ { kind: 'assign', file, line: 200, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 21 */ { kind: 'when', file, line: 220, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'the ping is older than the peer\'s last one' },
+  /* 22 */ { kind: 'if', file, line: 221, column: 8, text: 'countsAnew(peer, theirs)' },
+  /* 23 */ { kind: 'assign', file, line: 222, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 24 */ { kind: 'if', file, line: 224, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 25 */ { kind: 'assign', file, line: 225, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 26 */ { kind: 'assign', file, line: 227, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 27 */ { kind: 'if', file, line: 247, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 28 */ { kind: 'if', file, line: 249, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 29 */ { kind: 'assign', file, line: 250, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 30 */ { kind: 'if', file, line: 254, column: 8, text: 'paths != []' },
+  /* 31 */ { kind: 'assign', file, line: 254, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 32 */ { kind: 'if', file, line: 256, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 33 */ { kind: 'if', file, line: 263, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 34 */ { kind: 'if', file, line: 266, column: 10, text: 'peer not in windows' },
+  /* 35 */ { kind: 'assign', file, line: 267, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 36 */ { kind: 'if', file, line: 270, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 37 */ { kind: 'assign', file, line: 271, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
+  /* 38 */ { kind: 'if', file, line: 273, column: 12, text: 'linksTo(peer) == []' },
+  /* 39 */ { kind: 'when', file, line: 283, column: 10, text: 'linksTo(peer) == []', reason: 'the peer has a knet link that is up' },
+  /* 40 */ { kind: 'assign', file, line: 284, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
 ]
 
 const rulesOfLinks: Rules<LinksConfig, LinksState> = {
@@ -966,7 +1001,7 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
   draft: (before, write) => produce<LinksState, Open<LinksState>>(before, write),
 }
 
-/** spec/totem/knet.mu:77 */
+/** spec/totem/knet.mu:90 */
 export const Links: Machine<LinksConfig, LinksState, {
   hears: Relinked | GotPong | GotPing | Submit | GotData | GotUdpu,
   emits: SendPing | LinkUp | LinkDown | Discarded | SendPong | Renumbered | Carry | Accepted,
@@ -975,7 +1010,7 @@ export const Links: Machine<LinksConfig, LinksState, {
   kind: 'machine',
   name: 'Links',
   module: 'totem/knet',
-  hash: '2e478d5a7bc94c2e04fa86601fb9da29116fdf12772487be671b97409f938ea1',
+  hash: '4027f22591c270ba8557029a77f6ff2952e30bc3ae6d0fab342cd32c0d056123',
   config: settingsOfLinks.fields,
   phases: [],
   state: rulesOfLinks.state,
@@ -1011,7 +1046,7 @@ export interface PathMtuConfig {
 }
 
 export interface PathMtuState {
-  /** Of the paths that are up: the largest packet to send. */
+  /** The largest packet to send on each path that is up. */
   readonly mtu: SortedMap<Path, number>
   readonly searches: SortedMap<Path, Search>
   readonly armed: SortedSet<Named>
@@ -1058,19 +1093,19 @@ function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:302 */
+/** spec/totem/knet.mu:316 */
 function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
   const { config, state } = x
-  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '303:18').leastMtu))
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '317:18').leastMtu))
   begin(x, path)
 }
 
-/** spec/totem/knet.mu:306 */
+/** spec/totem/knet.mu:320 */
 function onAgain(x: PathMtuWork, { path }: Again): void {
   begin(x, path)
 }
 
-/** spec/totem/knet.mu:307 */
+/** spec/totem/knet.mu:321 */
 function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   const { state } = x
   state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
@@ -1079,70 +1114,70 @@ function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   x.cancel(again(path))
 }
 
-/** spec/totem/knet.mu:314 */
+/** spec/totem/knet.mu:328 */
 function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
   x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
 }
 
-/** spec/totem/knet.mu:315 */
+/** spec/totem/knet.mu:329 */
 function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   const { state } = x
   // no probe of this size is under way
   if (!x.asked(
     7,
-    has(state.searches, path) && valueAt(state.searches, path, '316:31').trying === bytes,
+    has(state.searches, path) && valueAt(state.searches, path, '330:31').trying === bytes,
   )) return x.refuse(7)
   x.cancel(reply(path))
-  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '318:22'), bytes)))
-  narrow(x, path, alter(valueAt(state.searches, path, '319:18'), { good: bytes }))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '332:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '333:18'), { good: bytes }))
 }
 
-/** spec/totem/knet.mu:321 */
+/** spec/totem/knet.mu:335 */
 function onReply(x: PathMtuWork, { path }: Reply): void {
   const { state } = x
-  const search = valueAt(state.searches, path, '322:18')
-  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '323:25'))) {
+  const search = valueAt(state.searches, path, '336:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '337:25'))) {
     state.mtu = x.wrote(10, put(state.mtu, path, search.good))
   }
   narrow(x, path, alter(search, { bad: search.trying }))
 }
 
-/** spec/totem/knet.mu:327 */
+/** spec/totem/knet.mu:341 */
 function begin(x: PathMtuWork, path: Path): void {
   const { config, state } = x
-  const options = valueAt(config.links, path.link, '328:19')
+  const options = valueAt(config.links, path.link, '342:19')
   probe(
     x,
     path,
     Search$({
       good: options.leastMtu,
-      bad: int(options.mostMtu + 1, '329:53'),
+      bad: int(options.mostMtu + 1, '343:53'),
       trying: options.mostMtu,
-      before: valueAt(state.mtu, path, '329:107'),
+      before: valueAt(state.mtu, path, '343:107'),
     }),
   )
 }
 
-/** spec/totem/knet.mu:331 */
+/** spec/totem/knet.mu:345 */
 function narrow(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
-  if (x.asked(0, int(search.bad - search.good, '332:8') > 1)) {
-    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '333:42'), 2, '333:41') }))
+  if (x.asked(0, int(search.bad - search.good, '346:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '347:42'), 2, '347:41') }))
   } else {
     state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
     x.arm(again(path), config.every)
-    if (x.asked(2, valueAt(state.mtu, path, '337:10') !== search.before)) {
-      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '337:68') }))
+    if (x.asked(2, valueAt(state.mtu, path, '351:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '351:68') }))
     }
   }
 }
 
-/** spec/totem/knet.mu:340 */
+/** spec/totem/knet.mu:354 */
 function probe(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   state.searches = x.wrote(3, put(state.searches, path, search))
   x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
-  x.arm(reply(path), delay(valueAt(config.links, path.link, '343:25').timeout, '343:5'))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '357:25').timeout, '357:5'))
 }
 
 const settingsOfPathMtu: Settings<PathMtuConfig> = {
@@ -1157,17 +1192,17 @@ const settingsOfPathMtu: Settings<PathMtuConfig> = {
 }
 
 const sitesOfPathMtu: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 332, column: 8, text: 'search.bad - search.good > 1' },
-  /* 1 */ { kind: 'assign', file, line: 335, column: 7, text: 'searches := searches - { path }', field: 'searches' },
-  /* 2 */ { kind: 'if', file, line: 337, column: 10, text: 'mtu[path] != search.before' },
-  /* 3 */ { kind: 'assign', file, line: 341, column: 5, text: 'searches[path] := search', field: 'searches' },
-  /* 4 */ { kind: 'assign', file, line: 303, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
-  /* 5 */ { kind: 'assign', file, line: 308, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
-  /* 6 */ { kind: 'assign', file, line: 309, column: 5, text: 'searches := searches - { path }', field: 'searches' },
-  /* 7 */ { kind: 'when', file, line: 316, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
-  /* 8 */ { kind: 'assign', file, line: 318, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
-  /* 9 */ { kind: 'if', file, line: 323, column: 8, text: 'search.trying <= mtu[path]' },
-  /* 10 */ { kind: 'assign', file, line: 323, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+  /* 0 */ { kind: 'if', file, line: 346, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 349, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 351, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 355, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 317, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 322, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 323, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 330, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 332, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 337, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 337, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
 ]
 
 const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
@@ -1181,8 +1216,8 @@ const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
 }
 
 /**
- * Tries the largest size first, and then halves. Each path is searched by itself, so a silent one holds up no other.
- * (spec/totem/knet.mu:289)
+ * Probes the largest size first, and then bisects. Each path has its own search, so an unresponsive path delays no other.
+ * (spec/totem/knet.mu:303)
  */
 export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
   hears: LinkUp | LinkDown | GotProbe | GotProbeReply,
@@ -1213,14 +1248,14 @@ export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
 }
 
 export interface RekeyingConfig {
-  /** For what is still under way with an older generation. */
+  /** How long older generations are kept for frames in flight. */
   readonly linger: number
 }
 
 export interface RekeyingState {
   readonly oldest: number
   readonly newest: number
-  /** By peer, where it is not `oldest`: the generation to seal with. */
+  /** The generation to encrypt with for each peer, where it is not `oldest`. */
   readonly using: SortedMap<NodeId, number>
   readonly paths: SortedSet<Path>
   readonly armed: SortedSet<Named>
@@ -1267,31 +1302,31 @@ function reactOfRekeying(name: string): Reaction<RekeyingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:376 */
+/** spec/totem/knet.mu:390 */
 function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
   const { state } = x
   state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/totem/knet.mu:380 */
+/** spec/totem/knet.mu:394 */
 function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
   const { state } = x
   state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/totem/knet.mu:384 */
+/** spec/totem/knet.mu:398 */
 function onKeyLoaded(x: RekeyingWork): void {
   const { state } = x
-  state.newest = x.wrote(5, int(state.newest + 1, '385:15'))
+  state.newest = x.wrote(5, int(state.newest + 1, '399:15'))
   review(x)
 }
 
-/** spec/totem/knet.mu:388 */
+/** spec/totem/knet.mu:402 */
 function onKeyActivated(x: RekeyingWork): void {
   const { state } = x
-  if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // nothing new was read
+  if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // no new key was loaded
   for (const path of state.paths.items) {
     const key = path.peer
     state.using = x.wrote(7, put(state.using, key, state.newest))
@@ -1299,15 +1334,16 @@ function onKeyActivated(x: RekeyingWork): void {
   review(x)
 }
 
-/** spec/totem/knet.mu:393 */
+/** spec/totem/knet.mu:407 */
 function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   const { state } = x
-  if (!x.asked(8, generation > (get(state.using, peer) ?? state.oldest))) return x.refuse(8) // no peer goes back
+  // the peer already uses this generation or a later one
+  if (!x.asked(8, generation > (get(state.using, peer) ?? state.oldest))) return x.refuse(8)
   state.using = x.wrote(9, put(state.using, peer, generation))
   review(x)
 }
 
-/** spec/totem/knet.mu:403 */
+/** spec/totem/knet.mu:417 */
 function onLinger(x: RekeyingWork): void {
   const { state } = x
   state.oldest = x.wrote(10, state.newest)
@@ -1315,7 +1351,7 @@ function onLinger(x: RekeyingWork): void {
   x.emit(KeysRetired$({ kind: 'KeysRetired' }))
 }
 
-/** spec/totem/knet.mu:399 */
+/** spec/totem/knet.mu:413 */
 function review(x: RekeyingWork): void {
   const { config, state } = x
   if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
@@ -1326,7 +1362,7 @@ function review(x: RekeyingWork): void {
   }
 }
 
-/** spec/totem/knet.mu:374 */
+/** spec/totem/knet.mu:388 */
 function allFollow({ state }: RekeyingReading): boolean {
   return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
 }
@@ -1342,18 +1378,18 @@ const settingsOfRekeying: Settings<RekeyingConfig> = {
 }
 
 const sitesOfRekeying: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 400, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
-  /* 1 */ { kind: 'if', file, line: 401, column: 8, text: 'not allFollow()' },
-  /* 2 */ { kind: 'if', file, line: 401, column: 50, text: 'not armed(linger)' },
-  /* 3 */ { kind: 'assign', file, line: 377, column: 5, text: 'paths := paths + { path }', field: 'paths' },
-  /* 4 */ { kind: 'assign', file, line: 381, column: 5, text: 'paths := paths - { path }', field: 'paths' },
-  /* 5 */ { kind: 'assign', file, line: 385, column: 5, text: 'newest := newest + 1', field: 'newest' },
-  /* 6 */ { kind: 'when', file, line: 389, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
-  /* 7 */ { kind: 'assign', file, line: 390, column: 25, text: 'using[path.peer] := newest', field: 'using' },
-  /* 8 */ { kind: 'when', file, line: 394, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
-  /* 9 */ { kind: 'assign', file, line: 395, column: 5, text: 'using[peer] := generation', field: 'using' },
-  /* 10 */ { kind: 'assign', file, line: 404, column: 5, text: 'oldest := newest', field: 'oldest' },
-  /* 11 */ { kind: 'assign', file, line: 405, column: 5, text: 'using := {}', field: 'using' },
+  /* 0 */ { kind: 'when', file, line: 414, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 415, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 415, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 391, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 395, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 399, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 403, column: 10, text: 'oldest < newest', reason: 'no new key was loaded' },
+  /* 7 */ { kind: 'assign', file, line: 404, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 408, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'the peer already uses this generation or a later one' },
+  /* 9 */ { kind: 'assign', file, line: 409, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 418, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 419, column: 5, text: 'using := {}', field: 'using' },
 ]
 
 const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
@@ -1369,8 +1405,9 @@ const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
 }
 
 /**
- * Nodes read a new key one by one. A peer is sent what it was last heard to use, and pings with the newest generation as
- * well; the older ones go once no peer that is reachable needs them. (spec/totem/knet.mu:360)
+ * Nodes load a new key one by one. The host encrypts for each peer with the newest generation that the peer has used, and also pings
+ * with the newest generation of all. Older generations are retired once no reachable peer needs them.
+ * (spec/totem/knet.mu:374)
  */
 export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   hears: LinkUp | LinkDown | KeyLoaded | KeyActivated | KeyUsed,
@@ -1380,7 +1417,7 @@ export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   kind: 'machine',
   name: 'Rekeying',
   module: 'totem/knet',
-  hash: '30e4940ef3c6d1f444d5eca82b584eb1e0c7cfba8cdb5533c801c034875be877',
+  hash: '163d1dcfacd8321f49704144d5e66bec7429b840d3da47b1d853157582276436',
   config: settingsOfRekeying.fields,
   phases: [],
   state: rulesOfRekeying.state,

@@ -33,36 +33,50 @@ import {
 } from '../totem/types.ts'
 
 /**
- * The synchronisation of services after each installed ring, as corosync's sync.c does it: members say which services they
- * have, then one service after the other has its turn at all of them. A service that a member lacks has its barrier all
- * the same. A new ring begins all of it anew.
+ * Synchronises the services after each new ring, as corosync's sync.c does. Members exchange two payloads: `ServiceBuild` and
+ * `Barrier`.
+ *
+ * A normal run:
+ *
+ * 1. On `Regular`, each member multicasts the ids of its services in `ServiceBuild`.
+ * 2. The members take the union of these ids in ascending order. `Turn` lets the current service multicast its state, and a `Barrier`
+ * follows. A member sends the barrier even for a service that it lacks.
+ * 3. When all members' barriers are delivered, the machine emits `Activate` and starts the next turn. `SyncDone` follows the last.
+ *
+ * A new ring restarts the synchronisation.
+ *
+ * Invariant: a service is activated only after the messages of every member's turn are delivered. No property states this directly.
+ * The mutant `BarrierFirst` breaks it, and `groupsSettle` detects that in the simulation `ClustersComing` of corosync/models.
  */
 
 const file = 'spec/totem/sync.mu'
 const { itemAt } = partialOps(file)
 
-/** Up: this service says now what it has to say to the members of the ring. (spec/totem/sync.mu:8) */
+/** Up: this service must now multicast its state. (spec/totem/sync.mu:19) */
 export type Turn = Rec & { readonly kind: 'Turn'; readonly service: number }
 
 /**
- * Up, from a membership without services: this member says now what it has to say in the ring.
- * (spec/totem/sync.mu:10)
+ * Up: replaces `Turn` in an abstract membership that has no list of services. This member must now multicast its state.
+ * (spec/totem/sync.mu:21)
  */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** Up: every member said so; the service acts on what it heard. (spec/totem/sync.mu:12) */
+/**
+ * Up: every member has finished this service's turn, so the service applies the state that it received.
+ * (spec/totem/sync.mu:23)
+ */
 export type Activate = Rec & { readonly kind: 'Activate'; readonly service: number }
 
 /**
- * Down: on this ring the service's turn does not end before it says so. Said before its turn, and in it.
- * (spec/totem/sync.mu:14)
+ * Down: on this ring, the service's turn must not end before its `Release`. A service may emit this before or during its turn.
+ * (spec/totem/sync.mu:25)
  */
 export type Hold = Rec & { readonly kind: 'Hold'; readonly service: number }
 
-/** spec/totem/sync.mu:15 */
+/** spec/totem/sync.mu:26 */
 export type Release = Rec & { readonly kind: 'Release'; readonly service: number }
 
-/** To ourselves: what the service had to say is on its way. (spec/totem/sync.mu:17) */
+/** Internal: the service has queued the messages of its turn. (spec/totem/sync.mu:28) */
 export type Said = Rec & { readonly kind: 'Said' }
 
 export const TurnShape: RecordShape = {
@@ -116,13 +130,13 @@ export interface SyncState {
   readonly phase: SyncPhase
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
-  /** Services that wait for something of their own. */
+  /** The services that have emitted `Hold` and no `Release` yet. */
   readonly held: SortedSet<number>
-  /** By member, the services that it has. */
+  /** The services that each member has reported. */
   readonly built: SortedMap<NodeId, SortedSet<number>>
-  /** What is left, the service whose turn it is first. */
+  /** The services still to be synchronised. The first is the current one. */
   readonly turns: List<number>
-  /** Who is done with it. */
+  /** The members whose barrier for the current service has been delivered. */
   readonly done: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -197,7 +211,7 @@ function react(name: string, phase: SyncPhase): Reaction<SyncWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/sync.mu:41 */
+/** spec/totem/sync.mu:52 */
 function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   x.become(3, 'Building')
@@ -211,15 +225,15 @@ function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): voi
   }))
 }
 
-/** spec/totem/sync.mu:50 */
+/** spec/totem/sync.mu:61 */
 function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { config, state } = x
   if (!x.asked(8, payload.kind === 'ServiceBuild')) return x.refuse(8) // no service has its turn yet
   if (payload.kind === 'ServiceBuild') {
     const { ring: theirs, services } = payload
-    if (!x.asked(9, same(theirs, state.ring))) return x.refuse(9) // of another ring
+    if (!x.asked(9, same(theirs, state.ring))) return x.refuse(9) // it belongs to another ring
     state.built = x.wrote(10, put(state.built, peer, services))
-    // not all have said what they have
+    // some members have not reported their services
     if (!x.asked(11, subset(state.members, keysOf(state.built)))) return x.refuse(11)
     let all: SortedSet<number> = config.services
     for (const has2 of state.built.values) {
@@ -231,46 +245,47 @@ function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): voi
   } else {}
 }
 
-/** spec/totem/sync.mu:61 */
+/** spec/totem/sync.mu:72 */
 function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (!x.asked(14, payload.kind === 'Barrier')) return x.refuse(14) // of a service
   if (payload.kind === 'Barrier') {
     const { ring: theirs } = payload
-    if (!x.asked(15, same(theirs, state.ring))) return x.refuse(15) // of another ring
+    if (!x.asked(15, same(theirs, state.ring))) return x.refuse(15) // it belongs to another ring
     state.done = x.wrote(16, union(state.done, setOf<NodeId>([peer])))
-    if (!x.asked(17, subset(state.members, state.done))) return x.refuse(17) // not all are done
-    x.emit(Activate$({ kind: 'Activate', service: itemAt(state.turns, 0, '66:28') }))
+    // some members have not reached the barrier
+    if (!x.asked(17, subset(state.members, state.done))) return x.refuse(17)
+    x.emit(Activate$({ kind: 'Activate', service: itemAt(state.turns, 0, '77:28') }))
     state.turns = x.wrote(18, drop(state.turns, 1))
     next(x)
   } else {}
 }
 
-/** Behind what the service said in its turn. (spec/totem/sync.mu:84) */
+/** The barrier is queued after the service's own messages. (spec/totem/sync.mu:95) */
 function onSaid(x: SyncWork): void {
   const { state } = x
   // the service is not done yet
-  if (!x.asked(19, !has(state.held, itemAt(state.turns, 0, '85:10')))) return x.refuse(19)
+  if (!x.asked(19, !has(state.held, itemAt(state.turns, 0, '96:10')))) return x.refuse(19)
   x.emit(Multicast$({ kind: 'Multicast', payload: Barrier$({ kind: 'Barrier', ring: state.ring }) }))
 }
 
-/** spec/totem/sync.mu:90 */
+/** spec/totem/sync.mu:101 */
 function onHold(x: SyncWork, { service }: Hold): void {
   const { state } = x
   state.held = x.wrote(20, union(state.held, setOf<number>([service])))
 }
 
-/** spec/totem/sync.mu:91 */
+/** spec/totem/sync.mu:102 */
 function onRelease(x: SyncWork, { service }: Release): void {
   const { state } = x
-  if (!x.asked(21, has(state.held, service))) return x.refuse(21) // nothing waits for it
+  if (!x.asked(21, has(state.held, service))) return x.refuse(21) // the service is not held
   state.held = x.wrote(22, without(state.held, setOf<number>([service])))
-  if (x.asked(23, size(state.turns) !== 0 && itemAt(state.turns, 0, '95:24') === service)) {
+  if (x.asked(23, size(state.turns) !== 0 && itemAt(state.turns, 0, '106:24') === service)) {
     x.emit(Said$({ kind: 'Said' }))
   }
 }
 
-/** spec/totem/sync.mu:72 */
+/** spec/totem/sync.mu:83 */
 function next(x: SyncWork): void {
   const { state } = x
   state.done = x.wrote(0, emptySet<NodeId>())
@@ -278,7 +293,7 @@ function next(x: SyncWork): void {
     x.become(2, 'Idle')
     x.emit(SyncDone$({ kind: 'SyncDone', ring: state.ring }))
   } else {
-    x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '78:26') }))
+    x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '89:26') }))
     x.emit(Said$({ kind: 'Said' }))
   }
 }
@@ -294,30 +309,30 @@ const settings: Settings<SyncConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 73, column: 5, text: 'done := {}', field: 'done' },
-  /* 1 */ { kind: 'if', file, line: 74, column: 8, text: 'turns == []' },
-  /* 2 */ { kind: 'assign', file, line: 75, column: 7, text: 'become Idle', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 42, column: 5, text: 'become Building', field: 'phase' },
-  /* 4 */ { kind: 'assign', file, line: 43, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'members := all', field: 'members' },
-  /* 6 */ { kind: 'assign', file, line: 45, column: 5, text: 'built := {}', field: 'built' },
-  /* 7 */ { kind: 'assign', file, line: 46, column: 5, text: 'held := {}', field: 'held' },
-  /* 8 */ { kind: 'when', file, line: 51, column: 10, text: 'payload is ServiceBuild(theirs, services)', reason: 'no service has its turn yet' },
-  /* 9 */ { kind: 'when', file, line: 52, column: 10, text: 'theirs == ring', reason: 'of another ring' },
-  /* 10 */ { kind: 'assign', file, line: 53, column: 5, text: 'built[peer] := services', field: 'built' },
-  /* 11 */ { kind: 'when', file, line: 54, column: 10, text: 'members subset keys(built)', reason: 'not all have said what they have' },
-  /* 12 */ { kind: 'assign', file, line: 57, column: 5, text: 'become Turning', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 58, column: 5, text: 'turns := toList(all)', field: 'turns' },
-  /* 14 */ { kind: 'when', file, line: 62, column: 10, text: 'payload is Barrier(theirs)', reason: 'of a service' },
-  /* 15 */ { kind: 'when', file, line: 63, column: 10, text: 'theirs == ring', reason: 'of another ring' },
-  /* 16 */ { kind: 'assign', file, line: 64, column: 5, text: 'done := done + { peer }', field: 'done' },
-  /* 17 */ { kind: 'when', file, line: 65, column: 10, text: 'members subset done', reason: 'not all are done' },
-  /* 18 */ { kind: 'assign', file, line: 67, column: 5, text: 'turns := drop(turns, 1)', field: 'turns' },
-  /* 19 */ { kind: 'when', file, line: 85, column: 10, text: 'turns[0] not in held', reason: 'the service is not done yet' },
-  /* 20 */ { kind: 'assign', file, line: 90, column: 22, text: 'held := held + { service }', field: 'held' },
-  /* 21 */ { kind: 'when', file, line: 92, column: 10, text: 'service in held', reason: 'nothing waits for it' },
-  /* 22 */ { kind: 'assign', file, line: 93, column: 5, text: 'held := held - { service }', field: 'held' },
-  /* 23 */ { kind: 'if', file, line: 95, column: 8, text: 'turns != [] and turns[0] == service' },
+  /* 0 */ { kind: 'assign', file, line: 84, column: 5, text: 'done := {}', field: 'done' },
+  /* 1 */ { kind: 'if', file, line: 85, column: 8, text: 'turns == []' },
+  /* 2 */ { kind: 'assign', file, line: 86, column: 7, text: 'become Idle', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 53, column: 5, text: 'become Building', field: 'phase' },
+  /* 4 */ { kind: 'assign', file, line: 54, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 5 */ { kind: 'assign', file, line: 55, column: 5, text: 'members := all', field: 'members' },
+  /* 6 */ { kind: 'assign', file, line: 56, column: 5, text: 'built := {}', field: 'built' },
+  /* 7 */ { kind: 'assign', file, line: 57, column: 5, text: 'held := {}', field: 'held' },
+  /* 8 */ { kind: 'when', file, line: 62, column: 10, text: 'payload is ServiceBuild(theirs, services)', reason: 'no service has its turn yet' },
+  /* 9 */ { kind: 'when', file, line: 63, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 10 */ { kind: 'assign', file, line: 64, column: 5, text: 'built[peer] := services', field: 'built' },
+  /* 11 */ { kind: 'when', file, line: 65, column: 10, text: 'members subset keys(built)', reason: 'some members have not reported their services' },
+  /* 12 */ { kind: 'assign', file, line: 68, column: 5, text: 'become Turning', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 69, column: 5, text: 'turns := toList(all)', field: 'turns' },
+  /* 14 */ { kind: 'when', file, line: 73, column: 10, text: 'payload is Barrier(theirs)', reason: 'of a service' },
+  /* 15 */ { kind: 'when', file, line: 74, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 16 */ { kind: 'assign', file, line: 75, column: 5, text: 'done := done + { peer }', field: 'done' },
+  /* 17 */ { kind: 'when', file, line: 76, column: 10, text: 'members subset done', reason: 'some members have not reached the barrier' },
+  /* 18 */ { kind: 'assign', file, line: 78, column: 5, text: 'turns := drop(turns, 1)', field: 'turns' },
+  /* 19 */ { kind: 'when', file, line: 96, column: 10, text: 'turns[0] not in held', reason: 'the service is not done yet' },
+  /* 20 */ { kind: 'assign', file, line: 101, column: 22, text: 'held := held + { service }', field: 'held' },
+  /* 21 */ { kind: 'when', file, line: 103, column: 10, text: 'service in held', reason: 'the service is not held' },
+  /* 22 */ { kind: 'assign', file, line: 104, column: 5, text: 'held := held - { service }', field: 'held' },
+  /* 23 */ { kind: 'if', file, line: 106, column: 8, text: 'turns != [] and turns[0] == service' },
 ]
 
 const rules: Rules<SyncConfig, SyncState> = {
@@ -339,7 +354,7 @@ const rules: Rules<SyncConfig, SyncState> = {
   draft: (before, write) => produce<SyncState, Open<SyncState>>(before, write),
 }
 
-/** spec/totem/sync.mu:19 */
+/** spec/totem/sync.mu:30 */
 export const Sync: Machine<SyncConfig, SyncState, {
   hears: Regular | Deliver | Said | Hold | Release,
   emits: SyncDone | Turn | Said | Multicast | Activate,
@@ -348,7 +363,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'totem/sync',
-  hash: 'd60eee2936db941a0ef9343c418c0b82889d664acefa58fe7c5aa25c5e949ccb',
+  hash: '2bee5d57ee8895bb8167ea9050e963e23fd3c61fc505eb520d089b29157feb08',
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

@@ -64,22 +64,28 @@ import {
 } from '../totem/types.ts'
 
 /**
- * The process groups of Totem: what services say becomes messages of the ring, and the other way round. On the wire
- * (`config.wire`) a message is bytes, small ones in one packet, large ones in several, as totempg.c has it; in models
- * payloads stay as they are.
+ * Totem's packing layer (corosync's totempg.c). It packs and fragments the payloads of services into ring messages, and reassembles
+ * them. With `config.wire`, small messages share a packet and large ones span several. Without it, as in most models, payloads pass
+ * through unencoded.
  *
- * The open packet is the last one in the ring's queue: small messages join it until the token takes it. A large message begins
- * a packet of its own, where corosync fills the open one first; either is read.
+ * A normal run: a service emits `Multicast`. The machine encodes the payload and queues packets with `Send` or `SendTogether`. At
+ * each member the ring emits `Delivered`, and the machine emits `Deliver` for each completed message. It also passes the ring's
+ * configurations up as `Transitional` and `Regular`.
  *
- * Left out: groups are names on the wire only.
+ * Invariant: messages arrive whole and without gaps (`whole` and `unbroken`, in the simulation `ClustersTalk` of corosync/models).
+ *
+ * The open packet is the last one in the ring's queue. Small messages are added to it until it is sent. A large message starts a new
+ * packet, whereas corosync fills the open one first. The receiver accepts both forms.
+ *
+ * Not modelled: Totem's group names, which appear only in the encoding.
  */
 
 const file = 'spec/totem/totempg.mu'
 const { int, itemAt, round, sum, unmatched } = partialOps(file)
 
 /**
- * What of a sender's message is here so far, in bytes, too; the next part comes in a packet that continues with this number.
- * (spec/totem/totempg.mu:24)
+ * A sender's partly received message: its fragments, their total size, and the continuation number that the next packet must have.
+ * While `skipping`, the sender's packets are discarded. (spec/totem/totempg.mu:31)
  */
 export type Assembly = Rec & {
   readonly parts: List<Bytes>
@@ -89,8 +95,8 @@ export type Assembly = Rec & {
 }
 
 /**
- * A packet that no message goes on behind: its pieces, what it goes on with, and what the pieces take with their lengths.
- * (spec/totem/totempg.mu:36)
+ * A packet whose last piece is complete: its pieces, its continuation number, and the size of the pieces with their length fields.
+ * (spec/totem/totempg.mu:43)
  */
 export type Packed = Rec & { readonly pieces: List<Bytes>; readonly continues: number; readonly bytes: number }
 
@@ -128,51 +134,51 @@ const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const Packed$ = maker<Packed>('pieces', 'continues', 'bytes')
 const SendTogether$ = maker<SendTogether>('kind', 'before', 'alone', 'both', 'urgent')
 
-/** No message is larger, the names of its groups included: who goes on for longer is thrown away. */
+/** The largest message in bytes, including its group names. Reassembly discards a longer one. */
 export const largest: number = 1114112
 
-/** A message of a service as bytes, with the names of its groups before it. (spec/totem/totempg.mu:15) */
+/** Encodes a service's message, preceded by its group names. (spec/totem/totempg.mu:21) */
 export function encoded(payload: Payload): Bytes {
   return external('totem/totempg.encoded', payload)
 }
 
 /**
- * What the bytes of a message say; nothing, when they say nothing that services here know.
- * (spec/totem/totempg.mu:17)
+ * Decodes a message. The list is empty if no service of this node knows the message.
+ * (spec/totem/totempg.mu:23)
  */
 export function decoded(message: Bytes): List<Payload> {
   return external('totem/totempg.decoded', message)
 }
 
-/** spec/totem/totempg.mu:18 */
+/** spec/totem/totempg.mu:24 */
 export function sizeOf(bytes: Bytes): number {
   return external('totem/totempg.sizeOf', bytes)
 }
 
-/** The bytes from one place up to another, which is left out. (spec/totem/totempg.mu:20) */
+/** Returns the bytes from offset `from` up to, but excluding, `upTo`. (spec/totem/totempg.mu:26) */
 export function cut(bytes: Bytes, from2: number, upTo: number): Bytes {
   return external('totem/totempg.cut', bytes, from2, upTo)
 }
 
-/** spec/totem/totempg.mu:21 */
+/** spec/totem/totempg.mu:27 */
 export function joined(parts: List<Bytes>): Bytes {
   return external('totem/totempg.joined', parts)
 }
 
-/** spec/totem/totempg.mu:29 */
+/** spec/totem/totempg.mu:36 */
 export function begun(next: number, skipping: boolean): Assembly {
   return Assembly$({ parts: List.of<Bytes>(), bytes: 0, next, skipping })
 }
 
 /**
- * What all pieces of a packet may take with the length of each, in bytes: without two headers of a multicast, since a recovery
- * wraps one into another, and the head of the packet. (spec/totem/totempg.mu:33)
+ * Returns the bytes available in a packet for pieces and their length fields. It subtracts the packet header and two multicast
+ * headers, since recovery encapsulates one multicast in another. (spec/totem/totempg.mu:40)
  */
 export function room(netmtu: number): number {
-  return int(int(netmtu - 2 * 45, '33:29') - 8, '33:29')
+  return int(int(netmtu - 2 * 45, '40:29') - 8, '40:29')
 }
 
-/** spec/totem/totempg.mu:38 */
+/** spec/totem/totempg.mu:45 */
 export function body_(packet: Packed): Body {
   return Packet$({ kind: 'Packet', pieces: packet.pieces, goesOn: 0, continues: packet.continues })
 }
@@ -184,14 +190,15 @@ export interface TotempgConfig {
 }
 
 export interface TotempgState {
-  /** The number of the last packet whose message went on in the next: 1 to 255. */
+  /** The number of the last packet that ended in an incomplete message: 1 to 255. */
   readonly fragment: number
-  /** By sender; those of the time in which services are synchronised are kept apart. */
+  /** The partly received messages, by sender. Those received during service synchronisation are kept separately. */
   readonly open: SortedMap<NodeId, Assembly>
   readonly openThen: SortedMap<NodeId, Assembly>
   readonly synchronising: boolean
   /**
-   * Members whose next packet may go on with a message of an earlier ring. All members see the same packets, and so agree.
+   * Members whose next packet may continue a message of an earlier ring. All members see the same packets, so they agree on this
+   * set.
    */
   readonly straggling: SortedSet<NodeId>
   /** The last packet in the ring's queue, while a message may still join it. */
@@ -242,7 +249,7 @@ function react(name: string): Reaction<TotempgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/totempg.mu:61 */
+/** spec/totem/totempg.mu:69 */
 function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   const { config, state } = x
   if (x.asked(10, config.wire)) {
@@ -252,7 +259,7 @@ function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   }
 }
 
-/** The token took it. (spec/totem/totempg.mu:96) */
+/** The ring has sent the open packet, so no more messages can be added to it. (spec/totem/totempg.mu:104) */
 function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   const { config, state } = x
   if (!x.asked(11, config.wire)) return x.refuse(11) // nothing is packed
@@ -264,7 +271,7 @@ function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   } else {}
 }
 
-/** spec/totem/totempg.mu:104 */
+/** spec/totem/totempg.mu:112 */
 function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   const { state } = x
   const it = of2.body
@@ -296,19 +303,19 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
       break matched
     }
     if (it.kind === 'Old') {
-      x.ignore('the ring passes these on, and takes them out')
+      x.ignore('the ring unwraps encapsulated messages itself')
       break matched
     }
-    unmatched('105:5')
+    unmatched('113:5')
   }
 }
 
-/** spec/totem/totempg.mu:143 */
+/** spec/totem/totempg.mu:151 */
 function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   x.emit(Transitional$({ kind: 'Transitional', ring, members }))
 }
 
-/** Behind the last message of the old ring. (spec/totem/totempg.mu:145) */
+/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:153) */
 function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): void {
   const { config, state } = x
   state.last = x.wrote(20, null)
@@ -321,7 +328,7 @@ function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): v
   x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
 }
 
-/** spec/totem/totempg.mu:153 */
+/** spec/totem/totempg.mu:161 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
   state.synchronising = x.wrote(26, false)
@@ -329,21 +336,21 @@ function onSyncDone(x: TotempgWork): void {
 }
 
 /**
- * Into the open packet, or into one of its own, or into several with the number of each in the next.
- * (spec/totem/totempg.mu:70)
+ * Adds a message to the open packet if it fits. Otherwise it sends one new packet, or several that are chained by fragment numbers.
+ * (spec/totem/totempg.mu:78)
  */
 function sendBytes(x: TotempgWork, message: Bytes): void {
   const { config, state } = x
-  const most = int(room(config.netmtu) - 2, '71:16')
+  const most = int(room(config.netmtu) - 2, '79:16')
   const size2 = sizeOf(message)
   const open = state.last
   matched: {
     if (open !== null) {
-      if (x.asked(0, int(int(open.bytes + 2, '74:24') + size2, '74:24') <= room(config.netmtu))) {
+      if (x.asked(0, int(int(open.bytes + 2, '82:24') + size2, '82:24') <= room(config.netmtu))) {
         const both = Packed$({
           pieces: append(open.pieces, message),
           continues: open.continues,
-          bytes: int(int(open.bytes + 2, '75:73') + size2, '75:73'),
+          bytes: int(int(open.bytes + 2, '83:73') + size2, '83:73'),
         })
         x.emit(SendTogether$({
           kind: 'SendTogether',
@@ -359,26 +366,26 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
     {
       let at2: number = 0
       let continues: number = 0
-      for (let turn = 0; x.asked(2, int(at2 + most, '82:15') < size2); turn++) {
-        round(turn, 10000, '82:9')
-        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '83:54'))
+      for (let turn = 0; x.asked(2, int(at2 + most, '90:15') < size2); turn++) {
+        round(turn, 10000, '90:9')
+        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '91:54'))
         x.emit(Send$({
           kind: 'Send',
           body: Packet$({
             kind: 'Packet',
-            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '84:52'))),
+            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '92:52'))),
             goesOn: state.fragment,
             continues,
           }),
           urgent: state.synchronising,
         }))
         continues = state.fragment
-        at2 = int(at2 + most, '86:17')
+        at2 = int(at2 + most, '94:17')
       }
       const end = Packed$({
         pieces: List.of<Bytes>(cut(message, at2, size2)),
         continues,
-        bytes: int(int(2 + size2, '88:63') - at2, '88:63'),
+        bytes: int(int(2 + size2, '96:63') - at2, '96:63'),
       })
       x.emit(Send$({ kind: 'Send', body: body_(end), urgent: state.synchronising }))
       state.last = x.wrote(4, end)
@@ -388,9 +395,8 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
 }
 
 /**
- * The first piece may be the rest of a message, the last may go on. A rest whose beginning is missing is thrown away with
- * all that comes with it, up to the end of the packet in which no message goes on.
- * (spec/totem/totempg.mu:120)
+ * Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
+ * the sender's next packets too, until one has a `goesOn` of at most 1. (spec/totem/totempg.mu:128)
  */
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
@@ -405,15 +411,15 @@ function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: num
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
       const message: Bytes = i === 0
-        ? joined(append(before2.parts, itemAt(whole, 0, '132:66')))
-        : itemAt(whole, i, '132:82')
+        ? joined(append(before2.parts, itemAt(whole, 0, '140:66')))
+        : itemAt(whole, i, '140:82')
       for (const payload of decoded(message).items) {
         x.emit(Deliver$({ kind: 'Deliver', payload, from: peer }))
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
     const held = size(whole) === 0 ? before2 : begun(0, false)
-    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '137:32'), '137:19')
+    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '145:32'), '145:19')
     after = bytes > largest
       ? begun(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
@@ -438,34 +444,34 @@ const settings: Settings<TotempgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 74, column: 24, text: 'open.bytes + 2 + size <= room(config.netmtu)' },
-  /* 1 */ { kind: 'assign', file, line: 77, column: 9, text: 'last := Some(both)', field: 'last' },
-  /* 2 */ { kind: 'while', file, line: 82, column: 15, text: 'at + most < size' },
-  /* 3 */ { kind: 'assign', file, line: 83, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
-  /* 4 */ { kind: 'assign', file, line: 90, column: 9, text: 'last := Some(end)', field: 'last' },
-  /* 5 */ { kind: 'if', file, line: 125, column: 8, text: 'before.skipping' },
-  /* 6 */ { kind: 'if', file, line: 127, column: 15, text: 'continues != before.next' },
-  /* 7 */ { kind: 'if', file, line: 140, column: 8, text: 'synchronising' },
-  /* 8 */ { kind: 'assign', file, line: 140, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
-  /* 9 */ { kind: 'assign', file, line: 140, column: 57, text: 'open[peer] := after', field: 'open' },
-  /* 10 */ { kind: 'if', file, line: 62, column: 8, text: 'config.wire' },
-  /* 11 */ { kind: 'when', file, line: 97, column: 10, text: 'config.wire', reason: 'nothing is packed' },
-  /* 12 */ { kind: 'when', file, line: 98, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
-  /* 13 */ { kind: 'when', file, line: 98, column: 33, text: 'of.body == body(open)', reason: 'another one' },
-  /* 14 */ { kind: 'assign', file, line: 99, column: 5, text: 'last := None', field: 'last' },
-  /* 15 */ { kind: 'where', file, line: 107, column: 47, text: 'of.from in straggling and not synchronising' },
-  /* 16 */ { kind: 'if', file, line: 108, column: 12, text: 'continues == 0 or goesOn == 0' },
-  /* 17 */ { kind: 'assign', file, line: 108, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
-  /* 18 */ { kind: 'if', file, line: 109, column: 12, text: 'continues != 0' },
-  /* 19 */ { kind: 'if', file, line: 111, column: 12, text: 'continues != 0' },
-  /* 20 */ { kind: 'assign', file, line: 146, column: 5, text: 'last := None', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 147, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 22 */ { kind: 'assign', file, line: 148, column: 5, text: 'open := open & members', field: 'open' },
-  /* 23 */ { kind: 'assign', file, line: 149, column: 5, text: 'openThen := {}', field: 'openThen' },
-  /* 24 */ { kind: 'if', file, line: 150, column: 8, text: 'config.wire' },
-  /* 25 */ { kind: 'assign', file, line: 150, column: 22, text: 'straggling := members', field: 'straggling' },
-  /* 26 */ { kind: 'assign', file, line: 154, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 27 */ { kind: 'assign', file, line: 155, column: 5, text: 'last := None', field: 'last' },
+  /* 0 */ { kind: 'where', file, line: 82, column: 24, text: 'open.bytes + 2 + size <= room(config.netmtu)' },
+  /* 1 */ { kind: 'assign', file, line: 85, column: 9, text: 'last := Some(both)', field: 'last' },
+  /* 2 */ { kind: 'while', file, line: 90, column: 15, text: 'at + most < size' },
+  /* 3 */ { kind: 'assign', file, line: 91, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
+  /* 4 */ { kind: 'assign', file, line: 98, column: 9, text: 'last := Some(end)', field: 'last' },
+  /* 5 */ { kind: 'if', file, line: 133, column: 8, text: 'before.skipping' },
+  /* 6 */ { kind: 'if', file, line: 135, column: 15, text: 'continues != before.next' },
+  /* 7 */ { kind: 'if', file, line: 148, column: 8, text: 'synchronising' },
+  /* 8 */ { kind: 'assign', file, line: 148, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
+  /* 9 */ { kind: 'assign', file, line: 148, column: 57, text: 'open[peer] := after', field: 'open' },
+  /* 10 */ { kind: 'if', file, line: 70, column: 8, text: 'config.wire' },
+  /* 11 */ { kind: 'when', file, line: 105, column: 10, text: 'config.wire', reason: 'nothing is packed' },
+  /* 12 */ { kind: 'when', file, line: 106, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
+  /* 13 */ { kind: 'when', file, line: 106, column: 33, text: 'of.body == body(open)', reason: 'another one' },
+  /* 14 */ { kind: 'assign', file, line: 107, column: 5, text: 'last := None', field: 'last' },
+  /* 15 */ { kind: 'where', file, line: 115, column: 47, text: 'of.from in straggling and not synchronising' },
+  /* 16 */ { kind: 'if', file, line: 116, column: 12, text: 'continues == 0 or goesOn == 0' },
+  /* 17 */ { kind: 'assign', file, line: 116, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
+  /* 18 */ { kind: 'if', file, line: 117, column: 12, text: 'continues != 0' },
+  /* 19 */ { kind: 'if', file, line: 119, column: 12, text: 'continues != 0' },
+  /* 20 */ { kind: 'assign', file, line: 154, column: 5, text: 'last := None', field: 'last' },
+  /* 21 */ { kind: 'assign', file, line: 155, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 22 */ { kind: 'assign', file, line: 156, column: 5, text: 'open := open & members', field: 'open' },
+  /* 23 */ { kind: 'assign', file, line: 157, column: 5, text: 'openThen := {}', field: 'openThen' },
+  /* 24 */ { kind: 'if', file, line: 158, column: 8, text: 'config.wire' },
+  /* 25 */ { kind: 'assign', file, line: 158, column: 22, text: 'straggling := members', field: 'straggling' },
+  /* 26 */ { kind: 'assign', file, line: 162, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 27 */ { kind: 'assign', file, line: 163, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -482,7 +488,7 @@ const rules: Rules<TotempgConfig, TotempgState> = {
   draft: (before, write) => produce<TotempgState, Open<TotempgState>>(before, write),
 }
 
-/** spec/totem/totempg.mu:40 */
+/** spec/totem/totempg.mu:47 */
 export const Totempg: Machine<TotempgConfig, TotempgState, {
   hears: Multicast | Sequenced | Delivered | Moved | Installed | SyncDone,
   emits: SendTogether | Send | Deliver | Straggling | Transitional | Regular,
@@ -491,7 +497,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: '345c2d7c97f649d38f29ce248ec3804f0c1d03a2ca5e6f407af26056c0a1cab7',
+  hash: 'b60b022ee09a9a4c66b9529f6fc2ba073f55677e7482767b4969d71bea9b1725',
   config: settings.fields,
   phases: [],
   state: rules.state,

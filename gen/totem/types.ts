@@ -5,14 +5,14 @@ import type { EnumShape, RecordShape, Shape } from '../../src/core/shape.ts'
 import type { List, Rec, SortedMap, SortedSet } from '../../src/core/value.ts'
 
 /**
- * What the machines of a corosync node say to each other: the ring's identity, its configurations, and what rides on it.
+ * The types and signals that the machines of a corosync node share: ring ids, configurations and the payloads of multicasts.
  */
 
 /** A ring's identity: its representative, and a sequence number that only rises. (spec/totem/types.mu:4) */
 export type Ring = Rec & { readonly rep: NodeId; readonly seq: number }
 
 /**
- * Flags of a votequorum nodeinfo message. Those of the device speak of the sender's own connection to it.
+ * Flags of a votequorum nodeinfo message. The device flags describe the sender's own connection to the quorum device.
  * (spec/totem/types.mu:7)
  */
 export type Flag =
@@ -27,8 +27,8 @@ export type Flag =
   | 'DeviceInfoSet'
 
 /**
- * What votequorum is told to change everywhere: the votes to expect, the votes of the node that is spoken of, or that
- * nobody waits for all any more. (spec/totem/types.mu:20)
+ * A cluster-wide change to votequorum: the expected votes, the votes of one node, or the cancellation of `wait_for_all`.
+ * (spec/totem/types.mu:19)
  */
 export type Change =
   | Rec & { readonly kind: 'ExpectedVotes'; readonly votes: number }
@@ -36,32 +36,32 @@ export type Change =
   | Rec & { readonly kind: 'WaitForAllCancelled' }
 
 /**
- * Why a process is in a group now, or no longer (cpg_join(3)): it said so; its node went or came; it ended.
- * (spec/totem/types.mu:23)
+ * Why a process joined or left a group (cpg_join(3)): it asked to, its node went down or came up, or it ended.
+ * (spec/totem/types.mu:22)
  */
 export type CpgReason = 'ByJoin' | 'ByLeave' | 'NodeDown' | 'NodeUp' | 'ProcDown'
 
 /**
  * A process of the sender's node. Names of groups and bodies of messages are bytes, one character below U+0100 for each.
- * (spec/totem/types.mu:25)
+ * (spec/totem/types.mu:24)
  */
 export type GroupPid = Rec & { readonly group: string; readonly pid: number }
 
-/** spec/totem/types.mu:26 */
+/** spec/totem/types.mu:25 */
 export type FragmentPlace = 'FirstFragment' | 'NextFragment' | 'LastFragment'
 
 /**
- * A place in the one order of all membership events: the ring, and the exchange within it (a process may join or leave
- * without a new ring). (spec/totem/types.mu:32)
+ * A position in the total order of membership events: the ring, and the state exchange within it. A process may join or leave without
+ * a new ring. (spec/totem/types.mu:31)
  */
 export type Stamp = Rec & { readonly ring: Ring; readonly round: number }
 
-/** Names one view for ever. Never a time. (spec/totem/types.mu:34) */
+/** Identifies a view uniquely. It contains no clock time. (spec/totem/types.mu:33) */
 export type ViewId = Rec & { readonly lineage: Stamp; readonly generation: number }
 
 /**
- * Members with their incarnations. Who left and came back between two views is in `joined` and in `left`.
- * (spec/totem/types.mu:36)
+ * A view lists its members with their incarnations. A node that left and returned between two views is in both `joined` and `left`.
+ * (spec/totem/types.mu:35)
  */
 export type View = Rec & {
   readonly id: ViewId
@@ -71,19 +71,19 @@ export type View = Rec & {
 }
 
 /**
- * Of the process on a node: has no state yet; has state; had to go, until it starts anew; left on its own, or was never there.
- * (spec/totem/types.mu:39)
+ * The status of a node's process. `Clean`: it has no state yet. `Active`: it has state. `Evicted`: it is excluded until it restarts.
+ * `Left`: it left voluntarily or never joined. (spec/totem/types.mu:39)
  */
 export type Standing = 'Clean' | 'Active' | 'Evicted' | 'Left'
 
 /**
- * The latest view that a node was asked to write down, and whether it was to be a member.
+ * The latest view that a node was asked to store, and whether that view included the node.
  * (spec/totem/types.mu:42)
  */
 export type Memory = Rec & { readonly view: ViewId; readonly members: SortedSet<NodeId>; readonly included: boolean }
 
 /**
- * What a node says of itself in an exchange. The verdict is computed from these alone.
+ * A node's report in a state exchange. The outcome of the exchange depends on these reports alone.
  * (spec/totem/types.mu:45)
  */
 export type Report = Rec & {
@@ -98,7 +98,7 @@ export type Report = Rec & {
 }
 
 /**
- * What filters say to each other, in the ring's order. The body of an application's message is bytes, one character below
+ * The messages that view filters exchange in the ring's order. The body of an application's message is bytes, one character below
  * U+0100 for each. (spec/totem/types.mu:58)
  */
 export type GroupMessage =
@@ -110,14 +110,20 @@ export type GroupMessage =
   | Rec & { readonly kind: 'App'; readonly view: ViewId; readonly body: string }
 
 /**
- * What services say to every member: votequorum's nodeinfo and its changes, about a node or (None) its sender's quorum device,
- * and of the device who has it and what it is called; a service build and a barrier, which synchronise services after a
- * new ring; what process groups say, where `size` counts bytes, and whom a node lost and which processes it has in their
- * synchronisation; what the filters of a group with views say; that all are to read their configuration again, or to seal with
- * the key that they read; that a node is to exit at once, or that the sender shuts down; and, in models, something with a number.
+ * The message of a service to all members:
+ *
+ * - votequorum: `NodeInfo` and `Reconfigure`, about a node or (None) the sender's quorum device; `DeviceRegistration`,
+ * `DeviceRename`.
+ * - Service synchronisation after a new ring: `ServiceBuild` and `Barrier`.
+ * - Process groups: `ProcJoin`, `ProcLeave`, `GroupMcast` and its fragments, whose `size` counts bytes. During synchronisation,
+ * `Downlist` names the nodes that the sender lost, and `JoinList` its processes.
+ * - View filters: `FilterMcast`.
+ * - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
+ * sender shuts down).
+ * - Models: `Note`, a numbered test message.
  *
  * A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
- * numbers these cases, so new ones go last. (spec/totem/types.mu:74)
+ * numbers these cases, so new ones go last. (spec/totem/types.mu:80)
  */
 export type Payload =
   | Rec & {
@@ -167,14 +173,15 @@ export type Payload =
   | Rec & { readonly kind: 'KillNode'; readonly node: NodeId; readonly reason: string }
   | Rec & { readonly kind: 'ShutdownNode' }
 
-/** Bytes, one character below U+0100 for each. (spec/totem/types.mu:96) */
+/** Bytes, one character below U+0100 for each. (spec/totem/types.mu:102) */
 export type Bytes = string
 
 /**
- * What one multicast carries: something of a service, or a message of the old ring that is passed on in recovery.
+ * The body of a multicast: a service's payload, a packet of encoded messages, or an old ring's message encapsulated for recovery.
  *
- * A packet has pieces of messages: the first may be the rest of one, and the last may go on in the sender's next packet.
- * (spec/totem/types.mu:101)
+ * A packet's first and last pieces may be fragments. `goesOn` (corosync's `fragmented`) is non-zero if the last piece continues in
+ * the sender's next packet, whose `continues` (corosync's `continuation`) then has the same value.
+ * (spec/totem/types.mu:108)
  */
 export type Body =
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
@@ -182,8 +189,8 @@ export type Body =
   | Rec & { readonly kind: 'Old'; readonly of: Mcasted }
 
 /**
- * A message with its place in the order of its ring. `ordinal` counts what its sender sent, for whoever reads a capture.
- * (spec/totem/types.mu:104)
+ * A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
+ * (spec/totem/types.mu:111)
  */
 export type Mcasted = Rec & {
   readonly ring: Ring
@@ -195,15 +202,15 @@ export type Mcasted = Rec & {
 }
 
 /**
- * Down: number this and send it to every member, ourselves included. `urgent` is what services say while a ring is
- * synchronised: it goes first, and all else waits for `SyncDone`. Whoever says it knows which it is; the ring may be further.
- * (spec/totem/types.mu:110)
+ * Down: multicast this body to all members, including this node. `urgent` marks a message of service synchronisation, and all other
+ * messages wait for `SyncDone`. The caller sets it, because the ring layer may already be on a later ring.
+ * (spec/totem/types.mu:117)
  */
 export type Send = Rec & { readonly kind: 'Send'; readonly body: Body; readonly urgent: boolean }
 
 /**
- * Down: as the last thing that was sent is still waiting, send both in its place; if it is not, this one alone.
- * (spec/totem/types.mu:112)
+ * Down: if `before` is still the last queued body, replace it with `both`. Otherwise queue `alone`.
+ * (spec/totem/types.mu:119)
  */
 export type SendTogether = Rec & {
   readonly kind: 'SendTogether'
@@ -213,42 +220,39 @@ export type SendTogether = Rec & {
   readonly urgent: boolean
 }
 
-/** Up: a member's message, in the ring's order. (spec/totem/types.mu:114) */
+/** Up: a member's message, in the ring's order. (spec/totem/types.mu:121) */
 export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: Mcasted }
 
-/** Up: the transitional configuration, and the regular one. (spec/totem/types.mu:116) */
+/** Up: the transitional configuration, and the regular one. (spec/totem/types.mu:123) */
 export type Moved = Rec & { readonly kind: 'Moved'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/types.mu:117 */
+/** spec/totem/types.mu:124 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 /**
- * Down: every member has synchronised its services on this ring. Which one is said, because the next may have come in between.
- * (spec/totem/types.mu:119)
+ * Down: every member has synchronised its services. The signal names the ring, because a later one may be installed by now.
+ * (spec/totem/types.mu:126)
  */
 export type SyncDone = Rec & { readonly kind: 'SyncDone'; readonly ring: Ring }
 
-/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:121) */
+/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:128) */
 export type Leave = Rec & { readonly kind: 'Leave' }
 
-/**
- * Down: send this to every member of the ring, ourselves included, in one order for all.
- * (spec/totem/types.mu:126)
- */
+/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:133) */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
-/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:128) */
+/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:135) */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Payload; readonly from: NodeId }
 
 /**
- * Up, around deliveries that follow a sender's message which was begun on an earlier ring, that one included. Members who lack its
- * beginning throw them away. (spec/totem/types.mu:131)
+ * Up: brackets the deliveries from packets that continue a message begun on an earlier ring. Members that lack the beginning of that
+ * message discard those packets. (spec/totem/types.mu:138)
  */
 export type Straggling = Rec & { readonly kind: 'Straggling'; readonly now: boolean }
 
 /**
- * Up: who of the old ring came along to the new one. Delivered before each regular configuration.
- * (spec/totem/types.mu:133)
+ * Up: the transitional configuration, which holds the members that come from this node's old ring. It precedes each `Regular`.
+ * (spec/totem/types.mu:140)
  */
 export type Transitional = Rec & {
   readonly kind: 'Transitional'
@@ -256,7 +260,7 @@ export type Transitional = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** Up: a ring is installed; these are its members. (spec/totem/types.mu:135) */
+/** Up: a ring is installed; these are its members. (spec/totem/types.mu:142) */
 export type Regular = Rec & { readonly kind: 'Regular'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 export const RingShape: RecordShape = {

@@ -25,11 +25,16 @@ import {
   QuorumReportedShape,
 } from '../votequorum/votequorum.ts'
 
-/** What a node may show its clients of quorum. Models, the simulation and `muster conform` check this text. */
+/**
+ * The invariant on the quorum state that a node reports to its clients. Models, simulations and `muster conform` check it.
+ */
 
 const file = 'spec/votequorum/properties.mu'
 
-/** Without a ring in worlds of views, where no machine installs one. (spec/votequorum/properties.mu:7) */
+/**
+ * A node's latest quorum decision. `ring` is `None` under an abstract membership, where no machine installs a ring.
+ * (spec/votequorum/properties.mu:7)
+ */
 export type Judgement = Rec & {
   readonly ring: Ring | null
   readonly members: SortedSet<NodeId>
@@ -105,7 +110,7 @@ function onQuorumChanged(x: QuorumOfItsRingWork, { quorate, members }: QuorumCha
 /** spec/votequorum/properties.mu:19 */
 function onQuorumReported(x: QuorumOfItsRingWork, { verdict }: QuorumReported, node: NodeId): void {
   const { state } = x
-  if (!x.asked(2, verdict.quorate)) return x.refuse(2) // it claims nothing
+  if (!x.asked(2, verdict.quorate)) return x.refuse(2) // the ring is not reported as quorate
   x.assert(
     3,
     'decidedOnItsRing',
@@ -135,7 +140,7 @@ const settings: Settings<QuorumOfItsRingConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 15, column: 30, text: 'installed[node] := ring', field: 'installed' },
   /* 1 */ { kind: 'assign', file, line: 17, column: 5, text: 'latest[node] := Judgement(ring: get(installed, node), members: members, quorate: quorate)', field: 'latest' },
-  /* 2 */ { kind: 'when', file, line: 20, column: 10, text: 'verdict.quorate', reason: 'it claims nothing' },
+  /* 2 */ { kind: 'when', file, line: 20, column: 10, text: 'verdict.quorate', reason: 'the ring is not reported as quorate' },
   /* 3 */ { kind: 'assert', file, line: 21, column: 30, text: 'match get(latest, node) { None => get(installed, node) != Some(verdict.ring) Some(j) => j.quorate and j.members == verdict.members and j.ring ?? verdict.ring == verdict.ring }' },
   /* 4 */ { kind: 'assign', file, line: 28, column: 5, text: 'installed := installed - { node }', field: 'installed' },
   /* 5 */ { kind: 'assign', file, line: 29, column: 5, text: 'latest := latest - { node }', field: 'latest' },
@@ -152,14 +157,14 @@ const rules: Rules<QuorumOfItsRingConfig, QuorumOfItsRingState> = {
 }
 
 /**
- * A ring is shown as quorate only by the verdict on that ring, never by that of the ring before.
+ * A ring is reported as quorate only by a decision on that ring, never by the decision on its predecessor.
  * (spec/votequorum/properties.mu:10)
  */
 export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingState> = {
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'votequorum/properties',
-  hash: '64699d5e8343585afaf2780e097902694489560d0697e5cb73ffb3bf347b81b1',
+  hash: '53394827c78d6a200ed5739839c4aaf8a3c7dcc2a1e26d71e3acdba96e658864',
   config: settings.fields,
   phases: [],
   state: rules.state,

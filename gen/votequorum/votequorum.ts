@@ -69,17 +69,39 @@ import {
 } from '../totem/types.ts'
 
 /**
- * Votequorum as corosync 3.1 decides it (votequorum(5)): which partition may act.
+ * The quorum provider of corosync 3.1 (votequorum(5)). Each node counts the votes of its ring (one corosync membership) and decides
+ * whether its partition is quorate.
  *
- * Where corosync does not do what its manual promises, this does (`Manual`), and `Corosync31` does as corosync 3.1 does.
- * Meant differently in both: node ids order as the positive numbers they are, a node of a cluster without a quorum
- * device says nothing about one, and the extra information of a device is not carried.
+ * Messages. Members multicast four payloads in the ring's total order: `NodeInfo` (the votes, expected votes and flags of a node, or
+ * the votes of the quorum device), `Reconfigure` (a change at run time), `DeviceRegistration` and `DeviceRename`. The result is the
+ * signal `QuorumChanged`. The signals are declared in `votequorum/messages`.
+ *
+ * A normal run:
+ *
+ * 1. A ring is installed (`Regular`). The node stops counting the members that left, and clients still see the previous ring.
+ * 2. Each member multicasts its `NodeInfo`. `receiveNodeInfo` records it, and `recount` computes the votes needed for quorum.
+ * 3. `updateQuorum` compares them with the votes present, and applies wait_for_all, auto_tie_breaker and master_wins.
+ * 4. When the synchronisation ends, `activate` emits `QuorumChanged`. A live quorum device must first poll or time out.
+ *
+ * Invariants of a plain majority. `votequorum/models/invariants` has the full list, and `votequorum/models/configurations` has the
+ * counterexamples for options that break them.
+ *
+ * - At most one partition is quorate: `oneQuorate`, in `Majority3` and `Majority5`, and with a quorum device in `Device4`.
+ * - The members of a partition agree on quorum: `agreed`, in the same models.
+ * - Consecutive quorate memberships share a node: `continuous`, in `Kept` and `Primary3`.
+ * - No ring is reported with the quorum of its predecessor: `decidedOnItsRing`, in `Kept` and `Device2`.
+ *
+ * Parts: `votequorum/reconfiguration` (changes at run time), `votequorum/device` (the quorum device), `votequorum/status` (queries).
+ *
+ * Where corosync differs from its manual, the setting `promises` selects the behaviour. Both choices differ from corosync in three
+ * ways: node ids are ordered as positive numbers, a node without a quorum device sends no `NodeInfo` for one, and a device's extra
+ * information is not carried.
  */
 
 const file = 'spec/votequorum/votequorum.mu'
 const { delay, div, int, max, maxOf, min, mod, sum, valueAt } = partialOps(file)
 
-/** auto_tie_breaker and auto_tie_breaker_node. (spec/votequorum/votequorum.mu:11) */
+/** auto_tie_breaker and auto_tie_breaker_node. (spec/votequorum/votequorum.mu:33) */
 export type TieBreaker =
   | Rec & { readonly kind: 'Off' }
   | Rec & { readonly kind: 'Lowest' }
@@ -87,15 +109,15 @@ export type TieBreaker =
   | Rec & { readonly kind: 'Listed'; readonly _1: List<NodeId> }
 
 /**
- * quorum.device: a third party with votes of its own, which each node casts while its own connection to it says so. It polls
- * within `timeout`, and within `syncTimeout` after a new ring. Without votes it has one less than the nodes have, each of
- * which must have one. (spec/votequorum/votequorum.mu:16)
+ * quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
+ * must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
+ * together, and each node must have one vote. (spec/votequorum/votequorum.mu:38)
  */
 export type Device = Rec & { readonly votes: number | null; readonly timeout: number; readonly syncTimeout: number }
 
 /**
- * What may change while a node runs; `votes` by node, empty without a nodelist.
- * (spec/votequorum/votequorum.mu:19)
+ * The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
+ * (spec/votequorum/votequorum.mu:41)
  */
 export type Settings_ = Rec & {
   readonly votes: SortedMap<NodeId, number>
@@ -105,13 +127,16 @@ export type Settings_ = Rec & {
 }
 
 /**
- * The manual's promises, or what corosync 3.1 makes of them: quorum in eight bits, allow_downscale below its floor,
- * expected_votes_tracking that never reaches the disk, and an end to wait_for_all that also ends what operators set.
- * (spec/votequorum/votequorum.mu:23)
+ * Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
+ * below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
+ * wait_for_all is cancelled. (spec/votequorum/votequorum.mu:46)
  */
 export type Promises = 'Manual' | 'Corosync31'
 
-/** What a node knows of another, or of itself; only members count. (spec/votequorum/votequorum.mu:26) */
+/**
+ * A node's record of another node or of itself. Only the votes of members count.
+ * (spec/votequorum/votequorum.mu:49)
+ */
 export type Standing = Rec & {
   readonly votes: number
   readonly expected: number
@@ -119,13 +144,13 @@ export type Standing = Rec & {
   readonly member: boolean
 }
 
-/** spec/votequorum/votequorum.mu:27 */
+/** spec/votequorum/votequorum.mu:50 */
 export type NodeState = 'Member' | 'Dead' | 'Departing'
 
-/** Quorum with the ring on which it was decided. (spec/votequorum/votequorum.mu:30) */
+/** A quorum state, with the ring on which it was decided. (spec/votequorum/votequorum.mu:53) */
 export type RingQuorum = Rec & { readonly ring: Ring; readonly members: SortedSet<NodeId>; readonly quorate: boolean }
 
-/** spec/votequorum/votequorum.mu:31 */
+/** spec/votequorum/votequorum.mu:54 */
 export type VoteCount = Rec & {
   readonly total: number
   readonly quorum: number
@@ -133,7 +158,7 @@ export type VoteCount = Rec & {
   readonly highestExpected: number
 }
 
-/** spec/votequorum/votequorum.mu:33 */
+/** spec/votequorum/votequorum.mu:56 */
 export type Request =
   | 'SetExpected'
   | 'SetVotes'
@@ -144,7 +169,10 @@ export type Request =
   | 'Poll'
   | 'AllowMasterWins'
 
-/** As cs_error_t of libvotequorum names them. (spec/votequorum/votequorum.mu:35) */
+/**
+ * The result of a request. The variants correspond to libvotequorum's cs_error_t.
+ * (spec/votequorum/votequorum.mu:58)
+ */
 export type Answer =
   | 'Ok'
   | 'InvalidParameter'
@@ -155,7 +183,10 @@ export type Answer =
   | 'TryAgain'
   | 'WrongRing'
 
-/** The verdict: told after each sync, and when it changes between two. (spec/votequorum/votequorum.mu:40) */
+/**
+ * The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
+ * (spec/votequorum/votequorum.mu:61)
+ */
 export type QuorumChanged = Rec & {
   readonly kind: 'QuorumChanged'
   readonly quorate: boolean
@@ -166,17 +197,17 @@ export type QuorumChanged = Rec & {
 }
 
 /**
- * What clients are shown: at each new ring, at each verdict, and in answer to `GetQuorum`. While a ring is synchronised it is
- * still the previous ring with its verdict. (spec/votequorum/votequorum.mu:43)
+ * The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
+ * synchronisation it still describes the previous ring. (spec/votequorum/votequorum.mu:64)
  */
 export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
 
-/** spec/votequorum/votequorum.mu:44 */
+/** spec/votequorum/votequorum.mu:65 */
 export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
 
 /**
- * Also in answer: the votes on that ring, and every node that was ever heard of. `undecided`: the ring that is being
- * synchronised, which is never quorate. (spec/votequorum/votequorum.mu:47)
+ * The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
+ * being synchronised, which is never quorate. (spec/votequorum/votequorum.mu:68)
  */
 export type VotesReported = Rec & {
   readonly kind: 'VotesReported'
@@ -185,26 +216,26 @@ export type VotesReported = Rec & {
   readonly undecided: RingQuorum | null
 }
 
-/** What the quorum device is told of a new ring; its polls carry the ring. (spec/votequorum/votequorum.mu:49) */
+/** Notifies the quorum device of a new ring. Its polls must name that ring. (spec/votequorum/votequorum.mu:70) */
 export type NodeListChanged = Rec & {
   readonly kind: 'NodeListChanged'
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
 }
 
-/** spec/votequorum/votequorum.mu:50 */
+/** spec/votequorum/votequorum.mu:71 */
 export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
 
-/** spec/votequorum/votequorum.mu:51 */
+/** spec/votequorum/votequorum.mu:72 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
 
 /**
- * votequorum_getinfo(3): of a node, ourselves without one. `total` counts the device as that node does.
- * (spec/votequorum/votequorum.mu:53)
+ * votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
+ * (spec/votequorum/votequorum.mu:74)
  */
 export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
 
-/** spec/votequorum/votequorum.mu:54 */
+/** spec/votequorum/votequorum.mu:75 */
 export type Info = Rec & {
   readonly kind: 'Info'
   readonly node: NodeId
@@ -225,43 +256,46 @@ export type Info = Rec & {
   readonly deviceVotes: number
 }
 
-/** There is no such node. (spec/votequorum/votequorum.mu:73) */
+/** The answer to `GetInfo` for an unknown node. (spec/votequorum/votequorum.mu:94) */
 export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
 
-/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/votequorum.mu:78) */
+/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/votequorum.mu:97) */
 export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
 
-/** spec/votequorum/votequorum.mu:79 */
+/** spec/votequorum/votequorum.mu:98 */
 export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
 
-/** The same for node 0, the quorum device. (spec/votequorum/votequorum.mu:81) */
+/** votequorum_setvotes(3) for node 0, the quorum device. (spec/votequorum/votequorum.mu:100) */
 export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
 
-/** quorum.cancel_wait_for_all. (spec/votequorum/votequorum.mu:83) */
+/** quorum.cancel_wait_for_all. (spec/votequorum/votequorum.mu:102) */
 export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
 
 /**
  * The configuration was read again (corosync-cfgtool -R), here as on every node.
- * (spec/votequorum/votequorum.mu:85)
+ * (spec/votequorum/votequorum.mu:104)
  */
 export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
 
 /**
- * The node is to stop in good order; `Leave` follows when the others have heard.
- * (spec/votequorum/votequorum.mu:87)
+ * Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
+ * (spec/votequorum/votequorum.mu:106)
  */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/votequorum/votequorum.mu:91 */
+/**
+ * This signal and the following four are requests from this node's quorum device.
+ * (spec/votequorum/votequorum.mu:109)
+ */
 export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
 
-/** spec/votequorum/votequorum.mu:92 */
+/** spec/votequorum/votequorum.mu:110 */
 export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
 
-/** spec/votequorum/votequorum.mu:93 */
+/** spec/votequorum/votequorum.mu:111 */
 export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
 
-/** spec/votequorum/votequorum.mu:94 */
+/** spec/votequorum/votequorum.mu:112 */
 export type PollDevice = Rec & {
   readonly kind: 'PollDevice'
   readonly name: string
@@ -269,13 +303,13 @@ export type PollDevice = Rec & {
   readonly ring: Ring
 }
 
-/** spec/votequorum/votequorum.mu:95 */
+/** spec/votequorum/votequorum.mu:113 */
 export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
 
 /**
- * When a member of a new ring says what it brings: as it is installed; in its turn, when it may have heard others, as
- * worlds of views give turns; or in the turn of its service (`Sync`), which also says when all are through.
- * (spec/votequorum/votequorum.mu:136)
+ * When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
+ * membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
+ * end of the exchange. (spec/votequorum/votequorum.mu:155)
  */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
@@ -613,63 +647,69 @@ export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
   ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
 )
 
-/** spec/votequorum/votequorum.mu:99 */
+/** spec/votequorum/votequorum.mu:117 */
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '99:48')
+  return sum(votes.values, '117:48')
 }
 
-/** spec/votequorum/votequorum.mu:100 */
+/** spec/votequorum/votequorum.mu:118 */
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
   return nodelistVotes(votes) === size(votes)
 }
 
-/** spec/votequorum/votequorum.mu:102 */
+/** spec/votequorum/votequorum.mu:120 */
 export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
   return keepPairs(known, (n, s) => s.member)
 }
 
-/** spec/votequorum/votequorum.mu:103 */
+/** spec/votequorum/votequorum.mu:121 */
 export function votesOf(known: SortedMap<NodeId, Standing>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '103:47')
+  return sum(membersOf(known).values.map(s => s.votes), '121:47')
 }
 
-/** The device's votes; none are known when they cannot be derived. (spec/votequorum/votequorum.mu:106) */
+/**
+ * The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
+ * (spec/votequorum/votequorum.mu:124)
+ */
 export function votesOfDevice(s: Settings_): number | null {
   const d = s.device
   if (d === null) return 0
   const v = d.votes
   if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '110:81')) : null
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '128:81')) : null
 }
 
 /**
- * quorum.expected_votes, else what the nodelist has, together with a device whose votes follow from it.
- * (spec/votequorum/votequorum.mu:115)
+ * Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
+ * (spec/votequorum/votequorum.mu:133)
  */
 export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
     int(
       nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '117:8',
+      '135:8',
     )
 }
 
-/** The device has votes, and at least two are left for the nodes. (spec/votequorum/votequorum.mu:124) */
+/**
+ * Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
+ * (spec/votequorum/votequorum.mu:142)
+ */
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '130:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '148:20') >= 2)
 }
 
 export interface VotequorumConfig {
   /** quorum_votes of each node of the nodelist. */
   readonly votes: SortedMap<NodeId, number>
-  /** quorum.votes: of a node that is not in the nodelist. */
+  /** quorum.votes: the votes of this node if it is not in the nodelist. */
   readonly ownVotes: number
-  /** quorum.expected_votes; without it the sum of the nodelist's votes. */
+  /** quorum.expected_votes. It defaults to the sum of the nodelist's votes. */
   readonly expectedVotes: number | null
   readonly twoNode: boolean
-  /** quorum.wait_for_all; without it as two_node. */
+  /** quorum.wait_for_all. It defaults to the value of two_node. */
   readonly waitForAll: boolean | null
   readonly tieBreaker: TieBreaker
   readonly lastManStanding: boolean
@@ -679,7 +719,7 @@ export interface VotequorumConfig {
   readonly device: Device | null
   readonly promises: Promises
   readonly speaking: Speaking
-  /** In models: a registered device polls in time, always. */
+  /** For models: assumes that a registered device always polls in time. */
   readonly steadyDevice: boolean
 }
 
@@ -689,7 +729,7 @@ export interface VotequorumState {
   readonly settings: Settings_
   readonly ring: Ring
   readonly known: SortedMap<NodeId, Standing>
-  /** Of nodes that went, what they said last: for whoever asks. */
+  /** The last records of nodes that have left. Queries and votequorum_setvotes(3) use them. */
   readonly departed: SortedMap<NodeId, Standing>
   /** The members of the ring, and those of the one before. */
   readonly current: SortedSet<NodeId>
@@ -697,29 +737,29 @@ export interface VotequorumState {
   readonly quorum: number
   readonly quorate: boolean
   readonly waiting: boolean
-  /** With a tie-breaker, the lowest and the highest member when the votes last sufficed; they never did at first. */
+  /** With a tie-breaker, the lowest and the highest member when the votes last reached quorum. */
   readonly lowest: NodeId | null
   readonly highest: NodeId | null
-  /** last_man_standing stands only while every node has one vote. */
+  /** Whether last_man_standing is in effect. A node with more than one vote disables it. */
   readonly standing: boolean
-  /** The votes to expect as they were last configured; allow_downscale goes no lower. */
+  /** The expected votes as last configured. allow_downscale does not go below them. */
   readonly floor: number
-  /** Between the installation of a ring and its activation. */
+  /** True between the installation of a ring and its activation. */
   readonly syncing: boolean
   readonly heard: SortedSet<NodeId>
   /**
-   * Meanwhile, how the last active ring ended. `concluded` is only copied and emitted, never passed through a function: that
-   * keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
+   * While `syncing`, the final state of the last active ring. `concluded` is only copied and emitted, never passed through a
+   * function. That keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
    */
   readonly concluded: RingQuorum
   readonly concludedVotes: VoteCount | null
-  /** Of the quorum device. A reload may forbid it to operate. */
+  /** The state of the quorum device. A reload with conflicting options clears `operable`. */
   readonly deviceVotes: number
   readonly deviceName: string | null
   readonly registering: string | null
   readonly masterWins: boolean
   readonly operable: boolean
-  /** The ring of its last poll; and whether this ring waits for one. */
+  /** The ring of the device's last poll. `awaited` is true while the current ring waits for a poll. */
   readonly polledOn: Ring | null
   readonly awaited: boolean
   readonly armed: SortedSet<Named>
@@ -830,7 +870,7 @@ function react(name: string): Reaction<VotequorumWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/votequorum.mu:381 */
+/** spec/votequorum/votequorum.mu:404 */
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(66, config.promises === 'Corosync31')) {
@@ -838,15 +878,15 @@ function onStart(x: VotequorumWork): void {
   }
   state.known = x.wrote(
     68,
-    put(state.known, self, alter(valueAt(state.known, self, '384:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
+    put(state.known, self, alter(valueAt(state.known, self, '407:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
   )
   state.floor = x.wrote(69, mine(x).expected)
   recount(x, false, false)
 }
 
 /**
- * A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
- * (spec/votequorum/votequorum.mu:390)
+ * A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`.
+ * (spec/votequorum/votequorum.mu:413)
  */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
@@ -878,10 +918,10 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   if (x.asked(75, size(view) > 1)) {
     setFlag(x, 'First', false)
   }
-  const someWent = size(view) >= state.quorum && size(gone) !== 0
+  const lostMembers = size(view) >= state.quorum && size(gone) !== 0
   const breaksTies = config.tieBreaker.kind !== 'Off' && tieBreaker(x).kind !== 'Off'
-  const tieHere = breaksTies && size(view) <= state.quorum && isHere(x, state.lowest)
-  if (x.asked(76, state.standing && (someWent || tieHere))) {
+  const holdsTieBreaker = breaksTies && size(view) <= state.quorum && isHere(x, state.lowest)
+  if (x.asked(76, state.standing && (lostMembers || holdsTieBreaker))) {
     x.arm(shrink, config.window)
   }
   state.previous = x.wrote(77, state.current)
@@ -897,26 +937,26 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   }
 }
 
-/** spec/votequorum/votequorum.mu:415 */
+/** spec/votequorum/votequorum.mu:438 */
 function onSpeak(x: VotequorumWork): void {
   const { config } = x
-  if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // its turn comes otherwise
+  if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // this node does not wait for Speak
   introduce(x)
 }
 
-/** spec/votequorum/votequorum.mu:419 */
+/** spec/votequorum/votequorum.mu:442 */
 function onTurn(x: VotequorumWork, { service }: Turn): void {
   if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
   introduce(x)
 }
 
-/** spec/votequorum/votequorum.mu:423 */
+/** spec/votequorum/votequorum.mu:446 */
 function onActivate(x: VotequorumWork, { service }: Activate): void {
   if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
   activate(x)
 }
 
-/** spec/votequorum/votequorum.mu:465 */
+/** spec/votequorum/votequorum.mu:488 */
 function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'NodeInfo') {
@@ -924,7 +964,7 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
     if (about === null) {
       hearDevice(x, peer, votes)
     } else {
-      if (!x.asked(86, about === peer)) return x.refuse(86) // of somebody else
+      if (!x.asked(86, about === peer)) return x.refuse(86) // the message describes another node than its sender
       hear(x, peer, votes, expected, flags)
       if (x.asked(87, !synchronised(x))) {
         state.heard = x.wrote(88, union(state.heard, setOf<NodeId>([peer])))
@@ -952,8 +992,8 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
 }
 
 /**
- * Not below what is here, and not so high that a quorate cluster would lose quorum.
- * (spec/votequorum/votequorum.mu:548)
+ * The expected votes may not be below the votes present, nor so high that a quorate cluster would lose quorum.
+ * (spec/votequorum/votequorum.mu:569)
  */
 function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
   const { self, state } = x
@@ -971,28 +1011,28 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
   }))
 }
 
-/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum/votequorum.mu:557) */
+/** The request is refused if the new votes would put quorum out of reach. (spec/votequorum/votequorum.mu:578) */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
   if (x.asked(93, !heardOf(x, node))) {
     x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: 'NameNotFound' }))
   }
   if (!x.asked(94, heardOf(x, node))) return x.refuse(94) // no such node was ever a member
-  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '560:39')).votes
+  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '581:39')).votes
   setVotes(x, node, votes)
   const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
   if (x.asked(95, !fits)) {
     setVotes(x, node, before2)
   }
-  if (!x.asked(96, fits)) return x.refuse(96) // so many, or so few, that quorum would be out of reach
+  if (!x.asked(96, fits)) return x.refuse(96) // the votes would put quorum out of reach
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({ kind: 'Reconfigure', about: node, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
   }))
 }
 
-/** spec/votequorum/votequorum.mu:569 */
+/** spec/votequorum/votequorum.mu:590 */
 function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
@@ -1002,14 +1042,14 @@ function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   if (x.asked(98, !fits)) {
     state.deviceVotes = x.wrote(99, before2)
   }
-  if (!x.asked(100, fits)) return x.refuse(100) // so many, or so few, that quorum would be out of reach
+  if (!x.asked(100, fits)) return x.refuse(100) // the votes would put quorum out of reach
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({ kind: 'Reconfigure', about: null, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
   }))
 }
 
-/** spec/votequorum/votequorum.mu:588 */
+/** spec/votequorum/votequorum.mu:609 */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
   if (x.asked(101, config.promises === 'Corosync31')) {
@@ -1026,8 +1066,8 @@ function onCancelWaitForAll(x: VotequorumWork): void {
 }
 
 /**
- * votequorum(5): votes, quorum_votes, expected_votes and two_node change at run time, and the device.
- * (spec/votequorum/votequorum.mu:595)
+ * A reload may change votes, quorum_votes, expected_votes, two_node and the quorum device (votequorum(5)).
+ * (spec/votequorum/votequorum.mu:616)
  */
 function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
   const { config, state } = x
@@ -1039,7 +1079,7 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
     say(x)
     sayDevice(x)
   }
-  if (!x.asked(103, usable)) return x.refuse(103) // what was configured before goes on
+  if (!x.asked(103, usable)) return x.refuse(103) // the previous configuration stays in effect
   const pairs2 = new2.twoNode && !(new2.device !== null && registered(x))
   state.settings = x.wrote(104, alter(new2, { twoNode: pairs2 }))
   state.operable = x.wrote(
@@ -1051,8 +1091,8 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
 }
 
 /**
- * Only with allow_downscale a node that leaves is told from one that is lost.
- * (spec/votequorum/votequorum.mu:634)
+ * Only allow_downscale distinguishes a node that leaves cleanly from one that is lost.
+ * (spec/votequorum/votequorum.mu:655)
  */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
@@ -1065,8 +1105,8 @@ function onShutDown(x: VotequorumWork): void {
 }
 
 /**
- * last_man_standing_window is over: those who are here are all that is expected.
- * (spec/votequorum/votequorum.mu:644)
+ * last_man_standing_window has expired. The expected votes fall to the number of members.
+ * (spec/votequorum/votequorum.mu:665)
  */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
@@ -1074,7 +1114,7 @@ function onShrink(x: VotequorumWork): void {
   recount(x, true, true)
 }
 
-/** All nodes have one device, by name: the first that is registered. (spec/votequorum/votequorum.mu:676) */
+/** All nodes share one device name: the first that is registered. (spec/votequorum/votequorum.mu:695) */
 function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
   const { state } = x
   const answer: Answer = (!state.operable
@@ -1095,7 +1135,7 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
   }
 }
 
-/** spec/votequorum/votequorum.mu:707 */
+/** spec/votequorum/votequorum.mu:726 */
 function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
   const { self, state } = x
   const answer: Answer = (!registered(x)
@@ -1106,7 +1146,7 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   x.cancel(poll)
   state.known = x.wrote(
     111,
-    put(state.known, self, alter(valueAt(state.known, self, '712:5'), { flags: without(mine(x).flags, deviceFlags) })),
+    put(state.known, self, alter(valueAt(state.known, self, '731:5'), { flags: without(mine(x).flags, deviceFlags) })),
   )
   say(x)
   x.emit(Multicast$({
@@ -1116,7 +1156,7 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   noLongerAwait(x)
 }
 
-/** spec/votequorum/votequorum.mu:721 */
+/** spec/votequorum/votequorum.mu:740 */
 function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
   const { state } = x
   const answer: Answer = (!registered(x)
@@ -1128,8 +1168,8 @@ function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): vo
 }
 
 /**
- * A poll counts on the ring that it is about: the device has seen who is here.
- * (spec/votequorum/votequorum.mu:730)
+ * A poll counts only if it names the current ring, which shows that the device has seen this membership.
+ * (spec/votequorum/votequorum.mu:749)
  */
 function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
   const { state } = x
@@ -1149,7 +1189,7 @@ function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs 
   noLongerAwait(x)
 }
 
-/** spec/votequorum/votequorum.mu:751 */
+/** spec/votequorum/votequorum.mu:770 */
 function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
   const { state } = x
   const answer = refusal(x, name2)
@@ -1163,23 +1203,23 @@ function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterW
   state.masterWins = x.wrote(118, allowed)
 }
 
-/** The device has gone silent. (spec/votequorum/votequorum.mu:762) */
+/** The device did not poll in time, so its vote no longer counts. (spec/votequorum/votequorum.mu:781) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
-  if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // it never spoke
+  if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // the device is not alive
   state.known = x.wrote(
     120,
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '764:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
+      alter(valueAt(state.known, self, '783:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
     ),
   )
   say(x)
   noLongerAwait(x)
 }
 
-/** spec/votequorum/votequorum.mu:771 */
+/** spec/votequorum/votequorum.mu:788 */
 function onGetQuorum(x: VotequorumWork): void {
   const { state } = x
   report(x)
@@ -1191,26 +1231,26 @@ function onGetQuorum(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:779 */
+/** spec/votequorum/votequorum.mu:796 */
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
   if (x.asked(121, heardOf(x, node))) {
-    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '782:40'))
+    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '799:40'))
   } else {
     x.emit(NoInfo$({ kind: 'NoInfo', node }))
   }
 }
 
 /**
- * Every change of votes, members or expectations ends here. `byCount`: what is here is all that is expected.
- * (spec/votequorum/votequorum.mu:313)
+ * Recomputes quorum after a change of votes, members or expected votes. With `byCount`, the expected votes become the number of
+ * voters present, as last_man_standing and allow_downscale require. (spec/votequorum/votequorum.mu:335)
  */
 function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
   const { config, self, state } = x
-  const all = int(votesOf(state.known) + state.deviceVotes, '314:15')
+  const all = int(votesOf(state.known) + state.deviceVotes, '336:15')
   if (x.asked(0, all > mine(x).expected)) {
-    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '316:7'), { expected: all })))
+    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '338:7'), { expected: all })))
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: all }))
   }
   if (x.asked(2, tracks(x))) {
@@ -1225,13 +1265,16 @@ function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void 
   judge(x)
 }
 
-/** spec/votequorum/votequorum.mu:327 */
+/** spec/votequorum/votequorum.mu:349 */
 function expect(x: VotequorumWork, votes: number): void {
   const { state } = x
   state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
 }
 
-/** spec/votequorum/votequorum.mu:331 */
+/**
+ * Decides whether this node is quorate, and announces a change unless a synchronisation is in progress.
+ * (spec/votequorum/votequorum.mu:354)
+ */
 function judge(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(7, waits(x) && state.waiting)) {
@@ -1240,8 +1283,8 @@ function judge(x: VotequorumWork): void {
   }
   const enough = state.quorum <= total(x)
   if (x.asked(9, enough && config.tieBreaker.kind !== 'Off')) {
-    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '338:22'))
-    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '339:23'))
+    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '361:22'))
+    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '362:23'))
   }
   const now = enough || tieBroken(x) || masterHere(x)
   const changed = now !== state.quorate
@@ -1255,14 +1298,14 @@ function judge(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:349 */
+/** spec/votequorum/votequorum.mu:372 */
 function wait(x: VotequorumWork, still: boolean): void {
   const { state } = x
   state.waiting = x.wrote(15, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
-/** spec/votequorum/votequorum.mu:354 */
+/** spec/votequorum/votequorum.mu:377 */
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
@@ -1270,14 +1313,14 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '355:5'), {
+      alter(valueAt(state.known, self, '378:5'), {
         flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
       }),
     ),
   )
 }
 
-/** spec/votequorum/votequorum.mu:358 */
+/** spec/votequorum/votequorum.mu:381 */
 function announce(x: VotequorumWork): void {
   const { state } = x
   x.emit(QuorumChanged$({
@@ -1291,29 +1334,29 @@ function announce(x: VotequorumWork): void {
   report(x)
 }
 
-/** spec/votequorum/votequorum.mu:363 */
+/** spec/votequorum/votequorum.mu:386 */
 function report(x: VotequorumWork): void {
   const { state } = x
-  const acts = state.quorate && size(state.current) !== 0
+  const isQuorate = state.quorate && size(state.current) !== 0
   if (x.asked(17, state.syncing)) {
     x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: state.concluded }))
   } else {
     x.emit(QuorumReported$({
       kind: 'QuorumReported',
-      verdict: RingQuorum$({ ring: state.ring, members: state.current, quorate: acts }),
+      verdict: RingQuorum$({ ring: state.ring, members: state.current, quorate: isQuorate }),
     }))
   }
 }
 
-/** spec/votequorum/votequorum.mu:371 */
+/** spec/votequorum/votequorum.mu:394 */
 function conclude(x: VotequorumWork): void {
   const { state } = x
-  const acts = state.quorate && size(state.current) !== 0
-  state.concluded = x.wrote(18, RingQuorum$({ ring: state.ring, members: state.current, quorate: acts }))
+  const isQuorate = state.quorate && size(state.current) !== 0
+  state.concluded = x.wrote(18, RingQuorum$({ ring: state.ring, members: state.current, quorate: isQuorate }))
   state.concludedVotes = x.wrote(19, voteCount(x))
 }
 
-/** spec/votequorum/votequorum.mu:430 */
+/** spec/votequorum/votequorum.mu:453 */
 function introduce(x: VotequorumWork): void {
   const { state } = x
   say(x)
@@ -1330,7 +1373,7 @@ function introduce(x: VotequorumWork): void {
   x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
 }
 
-/** spec/votequorum/votequorum.mu:440 */
+/** spec/votequorum/votequorum.mu:463 */
 function say(x: VotequorumWork): void {
   const { self } = x
   x.emit(Multicast$({
@@ -1345,7 +1388,7 @@ function say(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:445 */
+/** spec/votequorum/votequorum.mu:468 */
 function sayDevice(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
@@ -1362,7 +1405,7 @@ function sayDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:451 */
+/** spec/votequorum/votequorum.mu:474 */
 function activate(x: VotequorumWork): void {
   const { self, state } = x
   recount(x, false, false)
@@ -1375,7 +1418,10 @@ function activate(x: VotequorumWork): void {
   announce(x)
 }
 
-/** Without services a ring is active when all have been heard. (spec/votequorum/votequorum.mu:459) */
+/**
+ * Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered.
+ * (spec/votequorum/votequorum.mu:482)
+ */
 function activateWhenHeard(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(24, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
@@ -1384,16 +1430,16 @@ function activateWhenHeard(x: VotequorumWork): void {
 }
 
 /**
- * An inquorate node believes a quorate one, also about the votes to expect.
- * (spec/votequorum/votequorum.mu:488)
+ * Records a member's `NodeInfo`. An inquorate node adopts the expected votes of a quorate one.
+ * (spec/votequorum/votequorum.mu:511)
  */
 function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, flags: SortedSet<Flag>): void {
   const { self, state } = x
   const old = get(state.known, peer)
   const leaves = has(flags, 'Leaving')
-  const believes = !state.quorate && has(flags, 'Quorate')
-  if (x.asked(25, believes)) {
-    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '492:19'), { expected })))
+  const adopts = !state.quorate && has(flags, 'Quorate')
+  if (x.asked(25, adopts)) {
+    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '515:17'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
   state.known = x.wrote(27, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
@@ -1403,10 +1449,10 @@ function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, 
     x.cancel(shrink)
   }
   if (x.asked(31, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
-    recount(x, believes || leaves, leaves)
+    recount(x, adopts || leaves, leaves)
   }
-  const told = valueAt(state.known, peer, '503:16').flags
-  if (x.asked(32, waits(x) && has(told, 'Quorate') && !has(told, 'WaitingForAll'))) {
+  const peerFlags = valueAt(state.known, peer, '526:21').flags
+  if (x.asked(32, waits(x) && has(peerFlags, 'Quorate') && !has(peerFlags, 'WaitingForAll'))) {
     wait(x, false)
   }
   if (x.asked(33, peer === self && leaves)) {
@@ -1415,20 +1461,23 @@ function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, 
 }
 
 /**
- * The device's votes never fall, but for what an inquorate node believes a quorate one.
- * (spec/votequorum/votequorum.mu:509)
+ * Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one.
+ * (spec/votequorum/votequorum.mu:532)
  */
 function hearDevice(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
-  if (!x.asked(34, has(keysOf(state.known), peer))) return // of a node that has not been heard of
-  const believes = !state.quorate && has(valueAt(state.known, peer, '511:47').flags, 'Quorate')
-  const now: number = believes ? votes : Math.max(state.deviceVotes, votes)
+  if (!x.asked(34, has(keysOf(state.known), peer))) return // the node is unknown
+  const adopts = !state.quorate && has(valueAt(state.known, peer, '534:45').flags, 'Quorate')
+  const now: number = adopts ? votes : Math.max(state.deviceVotes, votes)
   if (!x.asked(35, now !== state.deviceVotes)) return // nothing new
   state.deviceVotes = x.wrote(36, now)
   recount(x, false, false)
 }
 
-/** Every node applies it where it is delivered, its sender too. (spec/votequorum/votequorum.mu:521) */
+/**
+ * Applies a delivered `Reconfigure`. Every member does so, including the sender.
+ * (spec/votequorum/votequorum.mu:542)
+ */
 function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
   const { self, state } = x
   if (change.kind === 'ExpectedVotes') {
@@ -1444,7 +1493,7 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
         put(
           state.known,
           self,
-          alter(valueAt(state.known, self, '527:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
+          alter(valueAt(state.known, self, '548:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
         ),
       )
     }
@@ -1454,7 +1503,7 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
     if (about === null) {
       state.deviceVotes = x.wrote(41, votes2)
     } else {
-      if (!x.asked(42, heardOf(x, about))) return // of a node that has not been heard of
+      if (!x.asked(42, heardOf(x, about))) return // the node is unknown
       setVotes(x, about, votes2)
     }
     recount(x, true, false)
@@ -1464,17 +1513,20 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   }
 }
 
-/** spec/votequorum/votequorum.mu:584 */
+/** spec/votequorum/votequorum.mu:605 */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
   if (x.asked(43, has(keysOf(state.known), node))) {
-    state.known = x.wrote(44, put(state.known, node, alter(valueAt(state.known, node, '585:30'), { votes })))
+    state.known = x.wrote(44, put(state.known, node, alter(valueAt(state.known, node, '606:30'), { votes })))
   } else {
-    state.departed = x.wrote(45, put(state.departed, node, alter(valueAt(state.departed, node, '585:66'), { votes })))
+    state.departed = x.wrote(45, put(state.departed, node, alter(valueAt(state.departed, node, '606:66'), { votes })))
   }
 }
 
-/** What operators set since is forgotten, by all. (spec/votequorum/votequorum.mu:616) */
+/**
+ * Applies `settings` and multicasts the result. This overrides the votes and expected votes that operators have set.
+ * (spec/votequorum/votequorum.mu:637)
+ */
 function configureAnew(x: VotequorumWork): void {
   const { self, state } = x
   const old = mine(x)
@@ -1516,8 +1568,8 @@ function configureAnew(x: VotequorumWork): void {
 }
 
 /**
- * The ring is not active before the device has polled on it, or its time is over.
- * (spec/votequorum/votequorum.mu:652)
+ * Delays the activation of the ring until the device has polled on it or timed out.
+ * (spec/votequorum/votequorum.mu:671)
  */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
@@ -1528,7 +1580,7 @@ function awaitDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:662 */
+/** spec/votequorum/votequorum.mu:681 */
 function noLongerAwait(x: VotequorumWork): void {
   const { state } = x
   if (!x.asked(54, state.awaited)) return // nothing waits for the device
@@ -1539,13 +1591,14 @@ function noLongerAwait(x: VotequorumWork): void {
   activateWhenHeard(x)
 }
 
-/** spec/votequorum/votequorum.mu:691 */
+/** spec/votequorum/votequorum.mu:710 */
 function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
-  if (!x.asked(57, name2 !== '')) return // a device without a name
-  if (!x.asked(58, peer !== self || state.registering !== null)) return // said of a new ring
+  if (!x.asked(57, name2 !== '')) return // the device has no name
+  // this is the node's own repetition for a new ring
+  if (!x.asked(58, peer !== self || state.registering !== null)) return
   state.deviceName = x.wrote(59, state.deviceName ?? name2)
-  if (!x.asked(60, peer === self)) return // of another node's connection
+  if (!x.asked(60, peer === self)) return // another node registered the device
   state.registering = x.wrote(61, null)
   if (x.asked(62, state.deviceName === name2)) {
     setFlag(x, 'DeviceRegistered', true)
@@ -1557,7 +1610,7 @@ function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void 
   }
 }
 
-/** spec/votequorum/votequorum.mu:717 */
+/** spec/votequorum/votequorum.mu:736 */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
@@ -1565,15 +1618,15 @@ function forgetName(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:747 */
+/** spec/votequorum/votequorum.mu:766 */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
   if (x.asked(65, !config.steadyDevice)) {
-    x.arm(poll, delay(within2, '748:34'))
+    x.arm(poll, delay(within2, '767:34'))
   }
 }
 
-/** spec/votequorum/votequorum.mu:789 */
+/** spec/votequorum/votequorum.mu:806 */
 function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   const { config, state } = x
   x.emit(Info$({
@@ -1583,7 +1636,7 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
     votes: s.votes,
     expected: s.expected,
     highestExpected: highestExpected(x),
-    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '796:14'),
+    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '813:14'),
     quorum: state.quorum,
     quorate: state.quorate,
     twoNode: pair(x),
@@ -1597,7 +1650,7 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:231 */
+/** spec/votequorum/votequorum.mu:250 */
 function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   return Settings$({
     votes: config.votes,
@@ -1607,56 +1660,59 @@ function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   })
 }
 
-/** spec/votequorum/votequorum.mu:234 */
+/** spec/votequorum/votequorum.mu:253 */
 function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
   return config.waitForAll ?? twoNode
 }
 
-/** spec/votequorum/votequorum.mu:235 */
+/** spec/votequorum/votequorum.mu:254 */
 function waits(x: VotequorumReading): boolean {
   const { state } = x
   return waitsWith(x, state.settings.twoNode)
 }
 
 /**
- * two_node gives way to a tie-breaker; the wait_for_all that it brought stays.
- * (spec/votequorum/votequorum.mu:237)
+ * Whether two_node is in effect. A tie-breaker disables it, but not the wait_for_all that it implies.
+ * (spec/votequorum/votequorum.mu:256)
  */
 function pair({ config, state }: VotequorumReading): boolean {
   return state.settings.twoNode && config.tieBreaker.kind === 'Off'
 }
 
-/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum/votequorum.mu:239) */
+/**
+ * With an odd number of votes, a tie-breaker is disabled unless wait_for_all is set.
+ * (spec/votequorum/votequorum.mu:258)
+ */
 function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
   const { config } = x
-  return mod(nodelistVotes(votes), 2, '240:8') === 1 && !waitsWith(x, twoNode)
+  return mod(nodelistVotes(votes), 2, '259:8') === 1 && !waitsWith(x, twoNode)
     ? Off$({ kind: 'Off' })
     : config.tieBreaker
 }
 
-/** spec/votequorum/votequorum.mu:241 */
+/** spec/votequorum/votequorum.mu:260 */
 function tieBreaker(x: VotequorumReading): TieBreaker {
   const { state } = x
   return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
 }
 
-/** spec/votequorum/votequorum.mu:242 */
+/** spec/votequorum/votequorum.mu:261 */
 function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
   const { config } = x
   return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
 }
 
-/** allow_downscale brings expected_votes_tracking. (spec/votequorum/votequorum.mu:245) */
+/** allow_downscale implies expected_votes_tracking. (spec/votequorum/votequorum.mu:264) */
 function tracks({ config }: VotequorumGiven): boolean {
   return config.expectedVotesTracking || config.allowDownscale
 }
 
-/** spec/votequorum/votequorum.mu:247 */
+/** spec/votequorum/votequorum.mu:266 */
 function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
   return get(votes, self) ?? config.ownVotes
 }
 
-/** spec/votequorum/votequorum.mu:249 */
+/** spec/votequorum/votequorum.mu:268 */
 function newcomer(x: VotequorumGiven): Standing {
   const { config } = x
   return Standing$({
@@ -1668,9 +1724,9 @@ function newcomer(x: VotequorumGiven): Standing {
 }
 
 /**
- * votequorum(5), "expected_votes_tracking": what was seen is the least. corosync puts it in the place of quorum.expected_votes,
- * even where that is more; and where nothing was seen yet, nothing: then only the nodelist counts.
- * (spec/votequorum/votequorum.mu:259)
+ * The expected votes under expected_votes_tracking. In votequorum(5) the stored value is a lower bound. corosync uses it instead of
+ * quorum.expected_votes, even if that is higher, and counts only the nodelist if no value is stored.
+ * (spec/votequorum/votequorum.mu:278)
  */
 function tracked(x: VotequorumReading, s: Settings_): number {
   const { config, state } = x
@@ -1681,42 +1737,42 @@ function tracked(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-/** spec/votequorum/votequorum.mu:267 */
+/** spec/votequorum/votequorum.mu:286 */
 function mine({ self, state }: VotequorumReading): Standing {
-  return valueAt(state.known, self, '267:25')
+  return valueAt(state.known, self, '286:25')
 }
 
-/** spec/votequorum/votequorum.mu:268 */
+/** spec/votequorum/votequorum.mu:287 */
 function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
   return membersOf(state.known)
 }
 
 /**
- * The members' votes, and those of the device where it casts them through this node.
- * (spec/votequorum/votequorum.mu:270)
+ * The votes of the members, plus those of the device if it grants them to this node.
+ * (spec/votequorum/votequorum.mu:289)
  */
 function total(x: VotequorumReading): number {
   const { state } = x
-  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '270:21')
+  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '289:21')
 }
 
-/** What quorumtool shows as the highest expected. (spec/votequorum/votequorum.mu:272) */
+/** The value that corosync-quorumtool shows as "Highest expected". (spec/votequorum/votequorum.mu:291) */
 function highestExpected(x: VotequorumReading): number {
-  return maxOf(members(x).values, s => s.expected, [0], '272:31')
+  return maxOf(members(x).values, s => s.expected, [0], '291:31')
 }
 
-/** spec/votequorum/votequorum.mu:273 */
+/** spec/votequorum/votequorum.mu:292 */
 function registered(x: VotequorumReading): boolean {
   return has(mine(x).flags, 'DeviceRegistered')
 }
 
 /**
- * Half the expected votes, rounded up past the middle. It falls only when this recount may lower it.
- * (spec/votequorum/votequorum.mu:276)
+ * The votes needed for quorum: a strict majority of `most` or of the votes present, whichever is higher. The result is below the
+ * current quorum only with `mayShrink`, or with two_node. (spec/votequorum/votequorum.mu:296)
  */
 function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
   const { state } = x
-  const needed = Math.max(div(int(most + 2, '277:23'), 2, '277:22'), div(int(total(x) + 2, '277:41'), 2, '277:40'))
+  const needed = Math.max(div(int(most + 2, '297:23'), 2, '297:22'), div(int(total(x) + 2, '297:41'), 2, '297:40'))
   const here = size(members(x)) + (has(mine(x).flags, 'DeviceCastsVote') ? 1 : 0)
   if (pair(x) && here <= 2) {
     return 1
@@ -1724,24 +1780,24 @@ function majority(x: VotequorumReading, most: number, mayShrink: boolean): numbe
   return mayShrink ? needed : Math.max(state.quorum, needed)
 }
 
-/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:284) */
+/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:304) */
 function kept({ config }: VotequorumGiven, needed: number): number {
-  return config.promises === 'Corosync31' ? mod(needed, 256, '284:69') : needed
+  return config.promises === 'Corosync31' ? mod(needed, 256, '304:69') : needed
 }
 
 /**
- * Exactly half is here, and the nodes that went cannot have quorum on their own.
- * (spec/votequorum/votequorum.mu:287)
+ * Whether auto_tie_breaker grants quorum: half of the expected votes are present, the nodes that left are too few for quorum, and
+ * the tie-breaker selects this partition. (spec/votequorum/votequorum.mu:308)
  */
 function tieBroken(x: VotequorumReading): boolean {
   const { config, state } = x
   return config.tieBreaker.kind !== 'Off' &&
-    total(x) === div(mine(x).expected, 2, '289:22') &&
+    total(x) === div(mine(x).expected, 2, '310:22') &&
     size(state.previous) - size(state.current) < state.quorum &&
     tieBreakerHere(x)
 }
 
-/** spec/votequorum/votequorum.mu:293 */
+/** spec/votequorum/votequorum.mu:314 */
 function tieBreakerHere(x: VotequorumReading): boolean {
   const { state } = x
   const it = tieBreaker(x)
@@ -1754,20 +1810,23 @@ function tieBreakerHere(x: VotequorumReading): boolean {
   return !before(order, chosen).items.some(n2 => has(state.previous, n2))
 }
 
-/** spec/votequorum/votequorum.mu:303 */
+/** spec/votequorum/votequorum.mu:324 */
 function isHere(x: VotequorumReading, n: NodeId | null): boolean {
   if (n === null) return false
   return has(members(x), n)
 }
 
-/** master_wins: a member's vote of the device is enough. (spec/votequorum/votequorum.mu:309) */
+/**
+ * master_wins: the partition is quorate if a member with master_wins has the device's vote.
+ * (spec/votequorum/votequorum.mu:330)
+ */
 function masterHere(x: VotequorumReading): boolean {
   const { state } = x
   return state.masterWins &&
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
-/** spec/votequorum/votequorum.mu:376 */
+/** spec/votequorum/votequorum.mu:399 */
 function voteCount(x: VotequorumReading): VoteCount {
   const { state } = x
   return VoteCount$({
@@ -1778,23 +1837,23 @@ function voteCount(x: VotequorumReading): VoteCount {
   })
 }
 
-/** spec/votequorum/votequorum.mu:428 */
+/** spec/votequorum/votequorum.mu:451 */
 function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
 
-/** spec/votequorum/votequorum.mu:579 */
+/** spec/votequorum/votequorum.mu:600 */
 function keepsQuorumInReach(x: VotequorumReading, votes: number): boolean {
   const needed = majority(x, highestExpected(x), true)
-  return votes >= 0 && needed >= div(total(x), 2, '581:37') && needed <= total(x)
+  return votes >= 0 && needed >= div(total(x), 2, '602:37') && needed <= total(x)
 }
 
-/** spec/votequorum/votequorum.mu:583 */
+/** spec/votequorum/votequorum.mu:604 */
 function heardOf({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
 
-/** spec/votequorum/votequorum.mu:669 */
+/** spec/votequorum/votequorum.mu:688 */
 function refusal(x: VotequorumReading, name2: string): Answer {
   const { state } = x
   return !state.operable
@@ -1802,7 +1861,7 @@ function refusal(x: VotequorumReading, name2: string): Answer {
     : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
 }
 
-/** spec/votequorum/votequorum.mu:787 */
+/** spec/votequorum/votequorum.mu:804 */
 function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
   return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
@@ -1892,128 +1951,128 @@ const settings: Settings<VotequorumConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 315, column: 8, text: 'all > mine().expected' },
-  /* 1 */ { kind: 'assign', file, line: 316, column: 7, text: 'known[self].expected := all', field: 'known' },
-  /* 2 */ { kind: 'if', file, line: 319, column: 8, text: 'tracks()' },
-  /* 3 */ { kind: 'assign', file, line: 319, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
-  /* 4 */ { kind: 'assign', file, line: 322, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
-  /* 5 */ { kind: 'if', file, line: 323, column: 8, text: 'byCount and count > 0' },
-  /* 6 */ { kind: 'assign', file, line: 328, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
-  /* 7 */ { kind: 'if', file, line: 332, column: 8, text: 'waits() and waiting' },
-  /* 8 */ { kind: 'when', file, line: 333, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
-  /* 9 */ { kind: 'if', file, line: 337, column: 8, text: 'enough and not config.tieBreaker is Off' },
-  /* 10 */ { kind: 'assign', file, line: 338, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
-  /* 11 */ { kind: 'assign', file, line: 339, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 343, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 13 */ { kind: 'if', file, line: 345, column: 8, text: 'waits()' },
-  /* 14 */ { kind: 'if', file, line: 346, column: 8, text: 'changed and not syncing' },
-  /* 15 */ { kind: 'assign', file, line: 350, column: 5, text: 'waiting := still', field: 'waiting' },
-  /* 16 */ { kind: 'assign', file, line: 355, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 17 */ { kind: 'if', file, line: 365, column: 8, text: 'syncing' },
-  /* 18 */ { kind: 'assign', file, line: 373, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: acts)', field: 'concluded' },
-  /* 19 */ { kind: 'assign', file, line: 374, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
-  /* 20 */ { kind: 'if', file, line: 446, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 21 */ { kind: 'assign', file, line: 453, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 22 */ { kind: 'assign', file, line: 454, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
-  /* 23 */ { kind: 'assign', file, line: 455, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
-  /* 24 */ { kind: 'if', file, line: 460, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 25 */ { kind: 'if', file, line: 492, column: 8, text: 'believes' },
-  /* 26 */ { kind: 'assign', file, line: 492, column: 19, text: 'known[self].expected := expected', field: 'known' },
-  /* 27 */ { kind: 'assign', file, line: 494, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 28 */ { kind: 'assign', file, line: 495, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 29 */ { kind: 'if', file, line: 496, column: 8, text: 'votes > 1' },
-  /* 30 */ { kind: 'assign', file, line: 497, column: 7, text: 'standing := false', field: 'standing' },
-  /* 31 */ { kind: 'if', file, line: 500, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 32 */ { kind: 'if', file, line: 504, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
-  /* 33 */ { kind: 'if', file, line: 505, column: 8, text: 'peer == self and leaves' },
-  /* 34 */ { kind: 'when', file, line: 510, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
-  /* 35 */ { kind: 'when', file, line: 513, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 36 */ { kind: 'assign', file, line: 514, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
-  /* 37 */ { kind: 'if', file, line: 524, column: 12, text: 'votes > 0' },
-  /* 38 */ { kind: 'assign', file, line: 526, column: 9, text: 'floor := votes', field: 'floor' },
-  /* 39 */ { kind: 'if', file, line: 527, column: 12, text: 'tracks()' },
-  /* 40 */ { kind: 'assign', file, line: 527, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
-  /* 41 */ { kind: 'assign', file, line: 532, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 42 */ { kind: 'when', file, line: 534, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
-  /* 43 */ { kind: 'if', file, line: 585, column: 8, text: 'node in keys(known)' },
-  /* 44 */ { kind: 'assign', file, line: 585, column: 30, text: 'known[node].votes := votes', field: 'known' },
-  /* 45 */ { kind: 'assign', file, line: 585, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
-  /* 46 */ { kind: 'assign', file, line: 618, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
-  /* 47 */ { kind: 'assign', file, line: 619, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 48 */ { kind: 'assign', file, line: 620, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
-  /* 49 */ { kind: 'if', file, line: 622, column: 8, text: 'not waits()' },
-  /* 50 */ { kind: 'if', file, line: 625, column: 8, text: 'mine().votes != old.votes' },
-  /* 51 */ { kind: 'if', file, line: 628, column: 8, text: 'mine().expected != old.expected' },
-  /* 52 */ { kind: 'assign', file, line: 653, column: 5, text: 'awaited := true', field: 'awaited' },
-  /* 53 */ { kind: 'if', file, line: 660, column: 8, text: 'synchronised()' },
-  /* 54 */ { kind: 'when', file, line: 663, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
-  /* 55 */ { kind: 'assign', file, line: 664, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 56 */ { kind: 'if', file, line: 665, column: 8, text: 'synchronised()' },
-  /* 57 */ { kind: 'when', file, line: 692, column: 10, text: 'name != ""', reason: 'a device without a name' },
-  /* 58 */ { kind: 'when', file, line: 693, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
-  /* 59 */ { kind: 'assign', file, line: 694, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
-  /* 60 */ { kind: 'when', file, line: 695, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
-  /* 61 */ { kind: 'assign', file, line: 696, column: 5, text: 'registering := None', field: 'registering' },
-  /* 62 */ { kind: 'if', file, line: 697, column: 8, text: 'deviceName == Some(name)' },
-  /* 63 */ { kind: 'if', file, line: 718, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
-  /* 64 */ { kind: 'assign', file, line: 718, column: 60, text: 'deviceName := None', field: 'deviceName' },
-  /* 65 */ { kind: 'if', file, line: 748, column: 8, text: 'not config.steadyDevice' },
-  /* 66 */ { kind: 'if', file, line: 383, column: 8, text: 'config.promises is Corosync31' },
-  /* 67 */ { kind: 'assign', file, line: 383, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 68 */ { kind: 'assign', file, line: 384, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
-  /* 69 */ { kind: 'assign', file, line: 385, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 70 */ { kind: 'if', file, line: 391, column: 8, text: 'not syncing' },
-  /* 71 */ { kind: 'assign', file, line: 392, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 72 */ { kind: 'assign', file, line: 393, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 73 */ { kind: 'assign', file, line: 396, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 74 */ { kind: 'assign', file, line: 397, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 75 */ { kind: 'if', file, line: 402, column: 8, text: 'size(view) > 1' },
-  /* 76 */ { kind: 'if', file, line: 406, column: 8, text: 'standing and (someWent or tieHere)' },
-  /* 77 */ { kind: 'assign', file, line: 407, column: 5, text: 'previous := current', field: 'previous' },
-  /* 78 */ { kind: 'assign', file, line: 408, column: 5, text: 'current := view', field: 'current' },
-  /* 79 */ { kind: 'assign', file, line: 409, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 80 */ { kind: 'assign', file, line: 410, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 81 */ { kind: 'if', file, line: 412, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 82 */ { kind: 'if', file, line: 413, column: 8, text: 'config.speaking == AtOnce' },
-  /* 83 */ { kind: 'when', file, line: 416, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
-  /* 84 */ { kind: 'when', file, line: 420, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 85 */ { kind: 'when', file, line: 424, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 86 */ { kind: 'when', file, line: 470, column: 16, text: 'node == peer', reason: 'of somebody else' },
-  /* 87 */ { kind: 'if', file, line: 472, column: 14, text: 'not synchronised()' },
-  /* 88 */ { kind: 'assign', file, line: 472, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 89 */ { kind: 'if', file, line: 477, column: 49, text: 'registers' },
-  /* 90 */ { kind: 'if', file, line: 482, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 91 */ { kind: 'assign', file, line: 482, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
-  /* 92 */ { kind: 'when', file, line: 551, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
-  /* 93 */ { kind: 'if', file, line: 558, column: 8, text: 'not heardOf(node)' },
-  /* 94 */ { kind: 'when', file, line: 559, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
-  /* 95 */ { kind: 'if', file, line: 564, column: 8, text: 'not fits' },
-  /* 96 */ { kind: 'when', file, line: 565, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
-  /* 97 */ { kind: 'assign', file, line: 571, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 98 */ { kind: 'if', file, line: 574, column: 8, text: 'not fits' },
-  /* 99 */ { kind: 'assign', file, line: 574, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
-  /* 100 */ { kind: 'when', file, line: 575, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
-  /* 101 */ { kind: 'if', file, line: 590, column: 8, text: 'config.promises is Corosync31' },
-  /* 102 */ { kind: 'if', file, line: 602, column: 8, text: 'succeeded and not usable' },
-  /* 103 */ { kind: 'when', file, line: 606, column: 10, text: 'usable', reason: 'what was configured before goes on' },
-  /* 104 */ { kind: 'assign', file, line: 609, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
-  /* 105 */ { kind: 'assign', file, line: 610, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
-  /* 106 */ { kind: 'if', file, line: 635, column: 8, text: 'config.allowDownscale' },
-  /* 107 */ { kind: 'when', file, line: 645, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
-  /* 108 */ { kind: 'if', file, line: 683, column: 8, text: 'answer is Ok and not registered()' },
-  /* 109 */ { kind: 'assign', file, line: 684, column: 7, text: 'registering := Some(name)', field: 'registering' },
-  /* 110 */ { kind: 'when', file, line: 710, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 111 */ { kind: 'assign', file, line: 712, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
-  /* 112 */ { kind: 'when', file, line: 725, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 113 */ { kind: 'when', file, line: 733, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
-  /* 114 */ { kind: 'assign', file, line: 734, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
-  /* 115 */ { kind: 'if', file, line: 738, column: 8, text: 'mine().flags != old' },
-  /* 116 */ { kind: 'when', file, line: 754, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 117 */ { kind: 'if', file, line: 757, column: 8, text: 'mine().flags != old' },
-  /* 118 */ { kind: 'assign', file, line: 758, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
-  /* 119 */ { kind: 'when', file, line: 763, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
-  /* 120 */ { kind: 'assign', file, line: 764, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
-  /* 121 */ { kind: 'if', file, line: 781, column: 8, text: 'heardOf(node)' },
+  /* 0 */ { kind: 'if', file, line: 337, column: 8, text: 'all > mine().expected' },
+  /* 1 */ { kind: 'assign', file, line: 338, column: 7, text: 'known[self].expected := all', field: 'known' },
+  /* 2 */ { kind: 'if', file, line: 341, column: 8, text: 'tracks()' },
+  /* 3 */ { kind: 'assign', file, line: 341, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
+  /* 4 */ { kind: 'assign', file, line: 344, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
+  /* 5 */ { kind: 'if', file, line: 345, column: 8, text: 'byCount and count > 0' },
+  /* 6 */ { kind: 'assign', file, line: 350, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
+  /* 7 */ { kind: 'if', file, line: 355, column: 8, text: 'waits() and waiting' },
+  /* 8 */ { kind: 'when', file, line: 356, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
+  /* 9 */ { kind: 'if', file, line: 360, column: 8, text: 'enough and not config.tieBreaker is Off' },
+  /* 10 */ { kind: 'assign', file, line: 361, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
+  /* 11 */ { kind: 'assign', file, line: 362, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 366, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 13 */ { kind: 'if', file, line: 368, column: 8, text: 'waits()' },
+  /* 14 */ { kind: 'if', file, line: 369, column: 8, text: 'changed and not syncing' },
+  /* 15 */ { kind: 'assign', file, line: 373, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 16 */ { kind: 'assign', file, line: 378, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 17 */ { kind: 'if', file, line: 388, column: 8, text: 'syncing' },
+  /* 18 */ { kind: 'assign', file, line: 396, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
+  /* 19 */ { kind: 'assign', file, line: 397, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 20 */ { kind: 'if', file, line: 469, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 21 */ { kind: 'assign', file, line: 476, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 22 */ { kind: 'assign', file, line: 477, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 23 */ { kind: 'assign', file, line: 478, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 24 */ { kind: 'if', file, line: 483, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 25 */ { kind: 'if', file, line: 515, column: 8, text: 'adopts' },
+  /* 26 */ { kind: 'assign', file, line: 515, column: 17, text: 'known[self].expected := expected', field: 'known' },
+  /* 27 */ { kind: 'assign', file, line: 517, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 518, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 29 */ { kind: 'if', file, line: 519, column: 8, text: 'votes > 1' },
+  /* 30 */ { kind: 'assign', file, line: 520, column: 7, text: 'standing := false', field: 'standing' },
+  /* 31 */ { kind: 'if', file, line: 523, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 32 */ { kind: 'if', file, line: 527, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
+  /* 33 */ { kind: 'if', file, line: 528, column: 8, text: 'peer == self and leaves' },
+  /* 34 */ { kind: 'when', file, line: 533, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
+  /* 35 */ { kind: 'when', file, line: 536, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 36 */ { kind: 'assign', file, line: 537, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 37 */ { kind: 'if', file, line: 545, column: 12, text: 'votes > 0' },
+  /* 38 */ { kind: 'assign', file, line: 547, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 39 */ { kind: 'if', file, line: 548, column: 12, text: 'tracks()' },
+  /* 40 */ { kind: 'assign', file, line: 548, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 41 */ { kind: 'assign', file, line: 553, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 42 */ { kind: 'when', file, line: 555, column: 18, text: 'heardOf(node)', reason: 'the node is unknown' },
+  /* 43 */ { kind: 'if', file, line: 606, column: 8, text: 'node in keys(known)' },
+  /* 44 */ { kind: 'assign', file, line: 606, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 45 */ { kind: 'assign', file, line: 606, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 46 */ { kind: 'assign', file, line: 639, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
+  /* 47 */ { kind: 'assign', file, line: 640, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 48 */ { kind: 'assign', file, line: 641, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 49 */ { kind: 'if', file, line: 643, column: 8, text: 'not waits()' },
+  /* 50 */ { kind: 'if', file, line: 646, column: 8, text: 'mine().votes != old.votes' },
+  /* 51 */ { kind: 'if', file, line: 649, column: 8, text: 'mine().expected != old.expected' },
+  /* 52 */ { kind: 'assign', file, line: 672, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 53 */ { kind: 'if', file, line: 679, column: 8, text: 'synchronised()' },
+  /* 54 */ { kind: 'when', file, line: 682, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 55 */ { kind: 'assign', file, line: 683, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 56 */ { kind: 'if', file, line: 684, column: 8, text: 'synchronised()' },
+  /* 57 */ { kind: 'when', file, line: 711, column: 10, text: 'name != ""', reason: 'the device has no name' },
+  /* 58 */ { kind: 'when', file, line: 712, column: 10, text: 'peer != self or registering is Some(_)', reason: 'this is the node\'s own repetition for a new ring' },
+  /* 59 */ { kind: 'assign', file, line: 713, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 60 */ { kind: 'when', file, line: 714, column: 10, text: 'peer == self', reason: 'another node registered the device' },
+  /* 61 */ { kind: 'assign', file, line: 715, column: 5, text: 'registering := None', field: 'registering' },
+  /* 62 */ { kind: 'if', file, line: 716, column: 8, text: 'deviceName == Some(name)' },
+  /* 63 */ { kind: 'if', file, line: 737, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 64 */ { kind: 'assign', file, line: 737, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 65 */ { kind: 'if', file, line: 767, column: 8, text: 'not config.steadyDevice' },
+  /* 66 */ { kind: 'if', file, line: 406, column: 8, text: 'config.promises is Corosync31' },
+  /* 67 */ { kind: 'assign', file, line: 406, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 68 */ { kind: 'assign', file, line: 407, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
+  /* 69 */ { kind: 'assign', file, line: 408, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 70 */ { kind: 'if', file, line: 414, column: 8, text: 'not syncing' },
+  /* 71 */ { kind: 'assign', file, line: 415, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 72 */ { kind: 'assign', file, line: 416, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 73 */ { kind: 'assign', file, line: 419, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 74 */ { kind: 'assign', file, line: 420, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 75 */ { kind: 'if', file, line: 425, column: 8, text: 'size(view) > 1' },
+  /* 76 */ { kind: 'if', file, line: 429, column: 8, text: 'standing and (lostMembers or holdsTieBreaker)' },
+  /* 77 */ { kind: 'assign', file, line: 430, column: 5, text: 'previous := current', field: 'previous' },
+  /* 78 */ { kind: 'assign', file, line: 431, column: 5, text: 'current := view', field: 'current' },
+  /* 79 */ { kind: 'assign', file, line: 432, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 80 */ { kind: 'assign', file, line: 433, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 81 */ { kind: 'if', file, line: 435, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 82 */ { kind: 'if', file, line: 436, column: 8, text: 'config.speaking == AtOnce' },
+  /* 83 */ { kind: 'when', file, line: 439, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
+  /* 84 */ { kind: 'when', file, line: 443, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 85 */ { kind: 'when', file, line: 447, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 86 */ { kind: 'when', file, line: 493, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
+  /* 87 */ { kind: 'if', file, line: 495, column: 14, text: 'not synchronised()' },
+  /* 88 */ { kind: 'assign', file, line: 495, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 89 */ { kind: 'if', file, line: 500, column: 49, text: 'registers' },
+  /* 90 */ { kind: 'if', file, line: 505, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 91 */ { kind: 'assign', file, line: 505, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 92 */ { kind: 'when', file, line: 572, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 93 */ { kind: 'if', file, line: 579, column: 8, text: 'not heardOf(node)' },
+  /* 94 */ { kind: 'when', file, line: 580, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
+  /* 95 */ { kind: 'if', file, line: 585, column: 8, text: 'not fits' },
+  /* 96 */ { kind: 'when', file, line: 586, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 97 */ { kind: 'assign', file, line: 592, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 98 */ { kind: 'if', file, line: 595, column: 8, text: 'not fits' },
+  /* 99 */ { kind: 'assign', file, line: 595, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 100 */ { kind: 'when', file, line: 596, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 101 */ { kind: 'if', file, line: 611, column: 8, text: 'config.promises is Corosync31' },
+  /* 102 */ { kind: 'if', file, line: 623, column: 8, text: 'succeeded and not usable' },
+  /* 103 */ { kind: 'when', file, line: 627, column: 10, text: 'usable', reason: 'the previous configuration stays in effect' },
+  /* 104 */ { kind: 'assign', file, line: 630, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 105 */ { kind: 'assign', file, line: 631, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 106 */ { kind: 'if', file, line: 656, column: 8, text: 'config.allowDownscale' },
+  /* 107 */ { kind: 'when', file, line: 666, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 108 */ { kind: 'if', file, line: 702, column: 8, text: 'answer is Ok and not registered()' },
+  /* 109 */ { kind: 'assign', file, line: 703, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 110 */ { kind: 'when', file, line: 729, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 111 */ { kind: 'assign', file, line: 731, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 112 */ { kind: 'when', file, line: 744, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 113 */ { kind: 'when', file, line: 752, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 114 */ { kind: 'assign', file, line: 753, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 115 */ { kind: 'if', file, line: 757, column: 8, text: 'mine().flags != old' },
+  /* 116 */ { kind: 'when', file, line: 773, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 117 */ { kind: 'if', file, line: 776, column: 8, text: 'mine().flags != old' },
+  /* 118 */ { kind: 'assign', file, line: 777, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 119 */ { kind: 'when', file, line: 782, column: 10, text: 'DeviceAlive in mine().flags', reason: 'the device is not alive' },
+  /* 120 */ { kind: 'assign', file, line: 783, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 121 */ { kind: 'if', file, line: 798, column: 8, text: 'heardOf(node)' },
 ]
 
 const rules: Rules<VotequorumConfig, VotequorumState> = {
@@ -2049,7 +2108,7 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
   draft: (before, write) => produce<VotequorumState, Open<VotequorumState>>(before, write),
 }
 
-/** spec/votequorum/votequorum.mu:138 */
+/** spec/votequorum/votequorum.mu:157 */
 export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   hears: Regular
     | Speak
@@ -2086,7 +2145,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum/votequorum',
-  hash: '938e6400b4aecfcc62fe3bc128706e9c3de1025217a957a4846511181518ee7a',
+  hash: '2a5f315536eef58120887467551eedbd2eb4b27dac8cffecc5c8646fb314ef7d',
   config: settings.fields,
   phases: [],
   state: rules.state,

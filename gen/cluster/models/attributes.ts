@@ -155,21 +155,21 @@ function onRun(x: AttributeCallsWork, { job }: Run): void {
   if (x.asked(2, job.task === 'start' && config.atStart)) {
     score(x, self)
   }
-  if (!x.asked(3, job.notifies !== null)) return x.refuse(3) // it is no post-notification
+  if (!x.asked(3, job.notifies !== null)) return x.refuse(3) // the operation is not a post-notification
   const key = job.notifies
   if (key !== null) {
-    if (!x.asked(4, key.moment === 'post')) return x.refuse(4) // it is no post-notification
+    if (!x.asked(4, key.moment === 'post')) return x.refuse(4) // the operation is not a post-notification
     state.notified = x.wrote(5, true)
   } else {}
 }
 
 /** spec/cluster/models/attributes.mu:55 */
-function onAnnounced(x: AttributeCallsWork, { word }: Announced): void {
+function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   const { state } = x
-  if (!x.asked(6, word.kind === 'Fenced')) return x.refuse(6) // it is no fencing
-  if (word.kind === 'Fenced') {
-    const { node, done: done2 } = word
-    if (!x.asked(7, done2)) return x.refuse(7) // it is no fencing
+  if (!x.asked(6, msg.kind === 'Fenced')) return x.refuse(6) // the input does not report a fenced node
+  if (msg.kind === 'Fenced') {
+    const { node, done: done2 } = msg
+    if (!x.asked(7, done2)) return x.refuse(7) // the input does not report a fenced node
     state.fencedOnce = x.wrote(8, union(state.fencedOnce, setOf<NodeId>([node])))
   } else {}
 }
@@ -211,11 +211,11 @@ const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'calls := calls + 1', field: 'calls' },
   /* 1 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "promote"' },
   /* 2 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == "start" and config.atStart' },
-  /* 3 */ { kind: 'when', file, line: 52, column: 10, text: 'job.notifies is Some(key) and key.moment == "post"', reason: 'it is no post-notification' },
-  /* 4 */ { kind: 'when', file, line: 52, column: 40, text: 'key.moment == "post"', reason: 'it is no post-notification' },
+  /* 3 */ { kind: 'when', file, line: 52, column: 10, text: 'job.notifies is Some(key) and key.moment == "post"', reason: 'the operation is not a post-notification' },
+  /* 4 */ { kind: 'when', file, line: 52, column: 40, text: 'key.moment == "post"', reason: 'the operation is not a post-notification' },
   /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'notified := true', field: 'notified' },
-  /* 6 */ { kind: 'when', file, line: 56, column: 10, text: 'word is Fenced(node, done, _) and done', reason: 'it is no fencing' },
-  /* 7 */ { kind: 'when', file, line: 56, column: 44, text: 'done', reason: 'it is no fencing' },
+  /* 6 */ { kind: 'when', file, line: 56, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 7 */ { kind: 'when', file, line: 56, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
   /* 8 */ { kind: 'assign', file, line: 57, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
 ]
 
@@ -230,7 +230,7 @@ const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
   draft: (before, write) => produce<AttributeCallsState, Open<AttributeCallsState>>(before, write),
 }
 
-/** What agents do with `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:26) */
+/** Simulates the agents' calls of `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:26) */
 export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
   hears: SetScore | SetPing | Run | Announced,
   emits: UpdateAttribute | ScoreRequested | PromotedByScore,
@@ -239,7 +239,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'cluster/models/attributes',
-  hash: '0a4a923f314d57411c44452d01d87a34e9ee70b9fc171bb0728d2252b10d5821',
+  hash: 'e704a6dd1705a4b1340a19977246904c9c95dfbedce57389ca4b4b161038701f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -81,7 +81,10 @@ export function trialNode(name2: string): NodeEntry {
   })
 }
 
-/** One resource that may run anywhere, and a device that fences everybody. (spec/cluster/models/cibs.mu:24) */
+/**
+ * A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors.
+ * (spec/cluster/models/cibs.mu:24)
+ */
 export function trial(names: List<string>, fencing: boolean, watched: List<number>): Cib {
   return Cib$({
     now: 0,
@@ -150,7 +153,7 @@ export function withOption(given2: Cluster, name2: string, on: boolean): Cluster
 }
 
 /**
- * No resources, and so nothing to fence for: only the configuration is left to explore.
+ * A cluster without resources, in which only the configuration is left to explore.
  * (spec/cluster/models/cibs.mu:66)
  */
 export function bare(count: number): Cluster {
@@ -187,7 +190,7 @@ export function ticketed(given2: Cluster, loss: string): Cluster {
   })
 }
 
-/** With an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:85) */
+/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:85) */
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -239,7 +242,7 @@ export function frozen(given2: Cluster): Cluster {
   })
 }
 
-/** A promotable clone is to have no primary. (spec/cluster/models/cibs.mu:112) */
+/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:112) */
 export function unpromoted(given2: Cluster): Cluster {
   let cib: Cib = given2.cib
   cib = alter(cib, {

@@ -38,7 +38,7 @@ import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
 
 /**
- * Edits with a version check, by several writers and across rings. Only replication runs, so that more faults fit in.
+ * Compare-and-swap edits by several writers, across membership changes. Only replication runs, which keeps the state space small.
  */
 
 const file = 'spec/cluster/models/edits.mu'
@@ -78,7 +78,7 @@ export interface WriterConfig {
 export interface WriterState {
   readonly hasQuorum: boolean
   readonly read: List<Revision>
-  /** Who made the edits of the stored configuration. */
+  /** The nodes that made the edits of the stored configuration. */
   readonly authors: List<NodeId>
   readonly baseEpoch: number | null
   readonly verdict: Verdict
@@ -223,7 +223,7 @@ const rules: Rules<WriterConfig, WriterState> = {
 }
 
 /**
- * Edits the revision that its node has stored, once. It also stands in for the controller.
+ * Submits one edit of the revision that its node has stored. It also stands in for the controller.
  * (spec/cluster/models/edits.mu:17)
  */
 export const Writer: Machine<WriterConfig, WriterState, {
@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'a95c26b75eb6d5fc14789adae07ae71e029be5a8ecba555ed6866b4a571349f7',
+  hash: '90ffaedcd0155289a4e65b9a94fac8e870489327262e7de3e3959decad40d061',
   config: settings.fields,
   phases: [],
   state: rules.state,

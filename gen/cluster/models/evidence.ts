@@ -52,7 +52,8 @@ import { promotions } from '../../policy/unpack/resources.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /**
- * The guarantees of `promises`, as far as traces show them. Nobody watches the machines there: agents' results are the evidence.
+ * Checks the guarantees of `cluster/properties` on recorded traces. A trace does not show the machines' real state, so these monitors
+ * infer it from the agents' results.
  */
 
 const file = 'spec/cluster/models/evidence.mu'
@@ -60,12 +61,15 @@ const { itemAt, valueAt } = partialOps(file)
 
 const Role$ = maker<Role>('resource', 'promoted')
 
-/** Resources that do not require fencing are meant to start before it. (spec/cluster/models/evidence.mu:12) */
+/**
+ * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
+ * (spec/cluster/models/evidence.mu:13)
+ */
 export function limitsIn(work: Work_): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '15:20')
-    const top = itemAt(work.resources, topOf(work, r), '16:15')
+    const resource = itemAt(work.resources, r, '16:20')
+    const top = itemAt(work.resources, topOf(work, r), '17:15')
     if (resource.sort === 'Primitive' && !resource.device && (resource.needs === 'Fencing' || !work.options.fencing)) {
       if (top.sort !== 'Clone') {
         const key = Role$({ resource: resource.name, promoted: false })
@@ -85,7 +89,7 @@ export interface RecordedActivityConfig {}
 export interface RecordedActivityState {
   readonly active: SortedMap<Role, SortedSet<NodeId>>
   readonly limits: SortedMap<NodeId, SortedMap<Role, number>>
-  /** For satellites, which compute no transition. */
+  /** The most recent limits of any member. They apply to satellites, which compute no transition. */
   readonly latest: SortedMap<Role, number>
   readonly fences: boolean
   readonly armed: SortedSet<Named>
@@ -130,18 +134,19 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:38 */
+/** spec/cluster/models/evidence.mu:39 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(1, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(2, valueAt(state.limits, node, '40:15'))
+  state.latest = x.wrote(2, valueAt(state.limits, node, '41:15'))
   state.fences = x.wrote(3, transition.work.options.startupFencing)
 }
 
-/** spec/cluster/models/evidence.mu:43 */
+/** spec/cluster/models/evidence.mu:44 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
-  if (!x.asked(4, ending.status === 0 && job.task !== 'notify')) return x.refuse(4) // it shows nothing
+  // the result shows nothing about the resource's state
+  if (!x.asked(4, ending.status === 0 && job.task !== 'notify')) return x.refuse(4)
   const started2 = Role$({ resource: job.name, promoted: false })
   const primary = alter(started2, { promoted: true })
   const role = job.task === 'promote' || ending.code === 8 ? primary : started2
@@ -150,13 +155,13 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
   } else if (x.asked(7, among<number>(ending.code, 0, 8))) {
     state.active = x.wrote(8, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
     const most = get(state.limits, node) ?? state.latest
-    // the cluster has only found it
+    // the resource was only found active, or has no limit
     if (!x.asked(9, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(9)
-    x.assert(10, 'once', withinLimit(state.active, role, valueAt(most, role, '54:46')))
+    x.assert(10, 'once', withinLimit(state.active, role, valueAt(most, role, '56:46')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:57 */
+/** spec/cluster/models/evidence.mu:59 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
@@ -167,19 +172,19 @@ function onFencingOver(
   }
 }
 
-/** The fencer's own trace may be missing. (spec/cluster/models/evidence.mu:61) */
-function onAnnounced(x: RecordedActivityWork, { word }: Announced, node: NodeId): void {
-  if (!x.asked(12, word.kind === 'Fenced')) return x.refuse(12) // it is no fencing
-  if (word.kind === 'Fenced') {
-    const { node: target, done: done2 } = word
-    if (!x.asked(13, done2)) return x.refuse(13) // it is no fencing
+/** The fencer's own trace may be missing. (spec/cluster/models/evidence.mu:63) */
+function onAnnounced(x: RecordedActivityWork, { word: msg }: Announced, node: NodeId): void {
+  if (!x.asked(12, msg.kind === 'Fenced')) return x.refuse(12) // the input does not report a fenced node
+  if (msg.kind === 'Fenced') {
+    const { node: target, done: done2 } = msg
+    if (!x.asked(13, done2)) return x.refuse(13) // the input does not report a fenced node
     clear(x, target)
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:65 */
+/** spec/cluster/models/evidence.mu:67 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
-  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // it is no fencing
+  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node: target } = order
     clear(x, target)
@@ -187,8 +192,8 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
 }
 
 /**
- * Without fencing nothing shows whether the machine went down with its daemon.
- * (spec/cluster/models/evidence.mu:70)
+ * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
+ * (spec/cluster/models/evidence.mu:72)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -197,7 +202,7 @@ function onCrash(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:36 */
+/** spec/cluster/models/evidence.mu:37 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
@@ -210,22 +215,22 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 36, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 39, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 2 */ { kind: 'assign', file, line: 40, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 41, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 4 */ { kind: 'when', file, line: 44, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'it shows nothing' },
-  /* 5 */ { kind: 'if', file, line: 48, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
-  /* 6 */ { kind: 'assign', file, line: 49, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 50, column: 15, text: 'ending.code in { 0, 8 }' },
-  /* 8 */ { kind: 'assign', file, line: 51, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 9 */ { kind: 'when', file, line: 53, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the cluster has only found it' },
-  /* 10 */ { kind: 'assert', file, line: 54, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 11 */ { kind: 'if', file, line: 58, column: 8, text: 'done and action != "on"' },
-  /* 12 */ { kind: 'when', file, line: 62, column: 10, text: 'word is Fenced(target, done, _) and done', reason: 'it is no fencing' },
-  /* 13 */ { kind: 'when', file, line: 62, column: 46, text: 'done', reason: 'it is no fencing' },
-  /* 14 */ { kind: 'when', file, line: 66, column: 10, text: 'order is ConfirmFenced(target)', reason: 'it is no fencing' },
-  /* 15 */ { kind: 'if', file, line: 71, column: 8, text: 'not fences' },
+  /* 0 */ { kind: 'assign', file, line: 37, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 40, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 2 */ { kind: 'assign', file, line: 41, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 42, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
+  /* 5 */ { kind: 'if', file, line: 49, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
+  /* 6 */ { kind: 'assign', file, line: 50, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 51, column: 15, text: 'ending.code in { 0, 8 }' },
+  /* 8 */ { kind: 'assign', file, line: 52, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 9 */ { kind: 'when', file, line: 54, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 10 */ { kind: 'assert', file, line: 56, column: 20, text: 'withinLimit(active, role, most[role])' },
+  /* 11 */ { kind: 'if', file, line: 60, column: 8, text: 'done and action != "on"' },
+  /* 12 */ { kind: 'when', file, line: 64, column: 10, text: 'msg is Fenced(target, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 13 */ { kind: 'when', file, line: 64, column: 45, text: 'done', reason: 'the input does not report a fenced node' },
+  /* 14 */ { kind: 'when', file, line: 68, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 15 */ { kind: 'if', file, line: 73, column: 8, text: 'not fences' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -249,14 +254,14 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 }
 
 /**
- * A resource is active until its agent says otherwise or its node is fenced, also when the daemon has ended.
- * (spec/cluster/models/evidence.mu:28)
+ * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
+ * (spec/cluster/models/evidence.mu:29)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: 'f681746f071ea7c738f0a8f5cbf2cbfaf7701691a9526f97ca5e6c6f2ddc78b1',
+  hash: '3bc990a0d908b61920e7e489fa2700e6d87bce2b6728c85136cde06612f8199e',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -284,7 +289,7 @@ export interface RecordedFencingConfig {}
 
 export interface RecordedFencingState {
   readonly targets: SortedSet<NodeId>
-  /** By whom they count as fenced, while the same daemon runs on. */
+  /** The nodes that count as fenced although their daemon has not restarted, each with its fencer. */
   readonly survivors: SortedMap<NodeId, NodeId>
   readonly isolates: boolean
   readonly armed: SortedSet<Named>
@@ -329,13 +334,13 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:83 */
+/** spec/cluster/models/evidence.mu:85 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:86 */
+/** spec/cluster/models/evidence.mu:88 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -343,7 +348,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/cluster/models/evidence.mu:89 */
+/** spec/cluster/models/evidence.mu:91 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -356,27 +361,27 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:93 */
+/** spec/cluster/models/evidence.mu:95 */
 function onFirstCib(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:94 */
+/** spec/cluster/models/evidence.mu:96 */
 function onRemoteStarted(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:99 */
+/** spec/cluster/models/evidence.mu:101 */
 function onRegular(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     8,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '100:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '102:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:102 */
+/** spec/cluster/models/evidence.mu:104 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -386,13 +391,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:105 */
+/** spec/cluster/models/evidence.mu:107 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:95 */
+/** spec/cluster/models/evidence.mu:97 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -406,17 +411,17 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 96, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 97, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 84, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 87, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 87, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 90, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 90, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 91, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assert', file, line: 100, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 9 */ { kind: 'assert', file, line: 103, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 10 */ { kind: 'assert', file, line: 105, column: 44, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 98, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 99, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 86, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 89, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 89, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 92, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 92, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 93, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assert', file, line: 102, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 9 */ { kind: 'assert', file, line: 105, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
+  /* 10 */ { kind: 'assert', file, line: 107, column: 44, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -432,13 +437,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:76)
+ * (spec/cluster/models/evidence.mu:78)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: 'da82638ed9a7bdc44cad55ff618e534072b60c8514b308f1955f97bbb581a77a',
+  hash: '2a714c310176b906f056420428b7ec66b3fd58b163f58423c6a93304f262b986',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

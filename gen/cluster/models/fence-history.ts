@@ -25,11 +25,11 @@ import { type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
 import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 
-/** The fencing history of three nodes, with room for one success and one failure. */
+/** The fencing history of three nodes, limited to one success and one failure. */
 
 const file = 'spec/cluster/models/fence-history.mu'
 
-/** A fencing by this node ends. (spec/cluster/models/fence-history.mu:11) */
+/** An attempt of this node to fence ends, with success or failure. (spec/cluster/models/fence-history.mu:11) */
 export type Conclude = Rec & { readonly kind: 'Conclude'; readonly done: boolean }
 
 export const ConcludeShape: RecordShape = {
@@ -93,8 +93,8 @@ function onRegular(x: ChroniclerWork, { ring, members }: Regular): void {
 }
 
 /** spec/cluster/models/fence-history.mu:21 */
-function onAnnounce(x: ChroniclerWork, { word }: Announce): void {
-  x.emit(CastWord$({ kind: 'CastWord', payload: word }))
+function onAnnounce(x: ChroniclerWork, { word: msg }: Announce): void {
+  x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
 }
 
 /** spec/cluster/models/fence-history.mu:22 */
@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '6024cd2870ec3917aac75ae4ac721e5d3be06889c7712cd72311796fe39c7833',
+  hash: '91a1cecc59a36984bf8af4fb39a00c9de5ebe14b3e23240d6639f20f0b40724e',
   config: settings.fields,
   phases: [],
   state: rules.state,

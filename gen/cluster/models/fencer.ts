@@ -40,33 +40,34 @@ import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from
 import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
 
 /**
- * The fencer of node 1, and node 2, which leaves and returns. Level 1 is its management board, level 2 its two power supplies.
+ * Node 1 fences node 2, which leaves and rejoins the ring. Level 1 is the target's management board, and level 2 its two power
+ * supplies.
  */
 
 const file = 'spec/cluster/models/fencer.mu'
 
 /**
- * Choices of the world: the node leaves the ring or is back; the call that is under way fails.
- * (spec/cluster/models/fencer.mu:10)
+ * Environment inputs. `Flap`: the target leaves the ring or rejoins it. `Refuse`: the device call in progress fails.
+ * (spec/cluster/models/fencer.mu:11)
  */
 export type Flap = Rec & { readonly kind: 'Flap' }
 
-/** spec/cluster/models/fencer.mu:11 */
+/** spec/cluster/models/fencer.mu:12 */
 export type Refuse = Rec & { readonly kind: 'Refuse' }
 
-/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:102) */
+/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:103) */
 export type SwitchSupply = Rec & { readonly kind: 'SwitchSupply'; readonly device: string; readonly action: string }
 
-/** spec/cluster/models/fencer.mu:103 */
+/** spec/cluster/models/fencer.mu:104 */
 export type SupplySwitched = Rec & { readonly kind: 'SupplySwitched'; readonly device: string }
 
 /**
- * Choices of the world: this fencer gets its turn; a new ring that includes the target makes its attempt void.
- * (spec/cluster/models/fencer.mu:122)
+ * Environment inputs. `TakeTurn`: this fencer gets its turn. `Merge`: a new ring that includes the target makes its attempt void.
+ * (spec/cluster/models/fencer.mu:123)
  */
 export type TakeTurn = Rec & { readonly kind: 'TakeTurn' }
 
-/** spec/cluster/models/fencer.mu:123 */
+/** spec/cluster/models/fencer.mu:124 */
 export type Merge = Rec & { readonly kind: 'Merge' }
 
 export const FlapShape: RecordShape = { kind: 'record', name: 'Flap', tag: true, fields: [] }
@@ -111,10 +112,10 @@ export interface SwitchesConfig {}
 
 export interface SwitchesState {
   readonly away: boolean
-  /** It has been without power since it was last on the ring. */
+  /** The target has lost its power since it was last on the ring. */
   readonly dead: boolean
   readonly off: SortedSet<string>
-  /** The device that was called last, and whether it did what it was told. */
+  /** The device that was called last. `worked` records whether that call succeeds. */
   readonly called: string
   readonly worked: boolean
   readonly believed: boolean
@@ -170,12 +171,12 @@ function reactOfSwitches(name: string): Reaction<SwitchesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:27 */
+/** spec/cluster/models/fencer.mu:28 */
 function onStart(x: SwitchesWork): void {
   install(x)
 }
 
-/** spec/cluster/models/fencer.mu:28 */
+/** spec/cluster/models/fencer.mu:29 */
 function onFlap(x: SwitchesWork): void {
   const { state } = x
   const restarted = state.dead
@@ -189,7 +190,7 @@ function onFlap(x: SwitchesWork): void {
   }
 }
 
-/** spec/cluster/models/fencer.mu:47 */
+/** spec/cluster/models/fencer.mu:48 */
 function onSurvey(x: SwitchesWork, { node }: Survey): void {
   const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
   const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
@@ -203,7 +204,7 @@ function onSurvey(x: SwitchesWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:56 */
+/** spec/cluster/models/fencer.mu:57 */
 function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   const { state } = x
   state.called = x.wrote(6, device)
@@ -211,13 +212,13 @@ function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   x.arm(acts(action), 1000)
 }
 
-/** spec/cluster/models/fencer.mu:61 */
+/** spec/cluster/models/fencer.mu:62 */
 function onRefuse(x: SwitchesWork): void {
   const { state } = x
   state.worked = x.wrote(8, false)
 }
 
-/** spec/cluster/models/fencer.mu:62 */
+/** spec/cluster/models/fencer.mu:63 */
 function onActs(x: SwitchesWork, { action }: Acts): void {
   const { state } = x
   if (x.asked(9, state.worked)) {
@@ -235,19 +236,19 @@ function onActs(x: SwitchesWork, { action }: Acts): void {
   x.arm(answers, 1000)
 }
 
-/** spec/cluster/models/fencer.mu:69 */
+/** spec/cluster/models/fencer.mu:70 */
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
   x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
 }
 
-/** spec/cluster/models/fencer.mu:70 */
+/** spec/cluster/models/fencer.mu:71 */
 function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
   const { state } = x
   state.believed = x.wrote(12, done2)
 }
 
-/** spec/cluster/models/fencer.mu:38 */
+/** spec/cluster/models/fencer.mu:39 */
 function install(x: SwitchesWork): void {
   const { self, state } = x
   x.emit(Regular$({
@@ -278,19 +279,19 @@ const settingsOfSwitches: Settings<SwitchesConfig> = {
 }
 
 const sitesOfSwitches: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 40, column: 8, text: 'away' },
-  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'away := not away', field: 'away' },
-  /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'dead := dead and away', field: 'dead' },
-  /* 3 */ { kind: 'assign', file, line: 33, column: 5, text: 'believed := false', field: 'believed' },
-  /* 4 */ { kind: 'assign', file, line: 34, column: 5, text: 'off := {}', field: 'off' },
-  /* 5 */ { kind: 'if', file, line: 36, column: 8, text: 'not away' },
-  /* 6 */ { kind: 'assign', file, line: 57, column: 5, text: 'called := device', field: 'called' },
-  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'worked := true', field: 'worked' },
-  /* 8 */ { kind: 'assign', file, line: 61, column: 15, text: 'worked := false', field: 'worked' },
-  /* 9 */ { kind: 'if', file, line: 63, column: 8, text: 'worked' },
-  /* 10 */ { kind: 'assign', file, line: 64, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
-  /* 11 */ { kind: 'assign', file, line: 65, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
-  /* 12 */ { kind: 'assign', file, line: 70, column: 26, text: 'believed := done', field: 'believed' },
+  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'away' },
+  /* 1 */ { kind: 'assign', file, line: 32, column: 5, text: 'away := not away', field: 'away' },
+  /* 2 */ { kind: 'assign', file, line: 33, column: 5, text: 'dead := dead and away', field: 'dead' },
+  /* 3 */ { kind: 'assign', file, line: 34, column: 5, text: 'believed := false', field: 'believed' },
+  /* 4 */ { kind: 'assign', file, line: 35, column: 5, text: 'off := {}', field: 'off' },
+  /* 5 */ { kind: 'if', file, line: 37, column: 8, text: 'not away' },
+  /* 6 */ { kind: 'assign', file, line: 58, column: 5, text: 'called := device', field: 'called' },
+  /* 7 */ { kind: 'assign', file, line: 59, column: 5, text: 'worked := true', field: 'worked' },
+  /* 8 */ { kind: 'assign', file, line: 62, column: 15, text: 'worked := false', field: 'worked' },
+  /* 9 */ { kind: 'if', file, line: 64, column: 8, text: 'worked' },
+  /* 10 */ { kind: 'assign', file, line: 65, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
+  /* 11 */ { kind: 'assign', file, line: 66, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
+  /* 12 */ { kind: 'assign', file, line: 71, column: 26, text: 'believed := done', field: 'believed' },
 ]
 
 const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
@@ -307,7 +308,7 @@ const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
   draft: (before, write) => produce<SwitchesState, Open<SwitchesState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:13 */
+/** spec/cluster/models/fencer.mu:14 */
 export const Switches: Machine<SwitchesConfig, SwitchesState, {
   hears: Flap | Survey | Shoot | Refuse | FencingOver,
   emits: Regular | FencingWanted | Rejoined | Surveyed | Shot,
@@ -316,7 +317,7 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
   kind: 'machine',
   name: 'Switches',
   module: 'cluster/models/fencer',
-  hash: 'b72efa879ec916afaf26c5c6c9e7da6f96b1d64fb680069ae13a39dce27c518e',
+  hash: '309497150bd5f9d98c85d3135d09becf7ca274b88fc3a39a5015761c97b9be70',
   config: settingsOfSwitches.fields,
   phases: [],
   state: rulesOfSwitches.state,
@@ -372,7 +373,7 @@ function reactOfLevels(name: string): Reaction<LevelsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:79 */
+/** spec/cluster/models/fencer.mu:80 */
 function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'board')) {
@@ -380,7 +381,7 @@ function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/fencer.mu:82 */
+/** spec/cluster/models/fencer.mu:83 */
 function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
   const { state } = x
   x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
@@ -393,9 +394,9 @@ const settingsOfLevels: Settings<LevelsConfig> = {
 }
 
 const sitesOfLevels: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 80, column: 8, text: 'device == "board"' },
-  /* 1 */ { kind: 'assign', file, line: 80, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
-  /* 2 */ { kind: 'assert', file, line: 82, column: 50, text: 'device == "board" or boardFailed' },
+  /* 0 */ { kind: 'if', file, line: 81, column: 8, text: 'device == "board"' },
+  /* 1 */ { kind: 'assign', file, line: 81, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
+  /* 2 */ { kind: 'assert', file, line: 83, column: 50, text: 'device == "board" or boardFailed' },
 ]
 
 const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
@@ -407,12 +408,12 @@ const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
   draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:75 */
+/** spec/cluster/models/fencer.mu:76 */
 export const Levels: Machine<LevelsConfig, LevelsState> = {
   kind: 'monitor',
   name: 'Levels',
   module: 'cluster/models/fencer',
-  hash: '387c79264f80757a89050a054787737b003482c66cfd7e114c4cc37d52db09c9',
+  hash: '87bd0d5dff80e3b3c3ee6d1a74d853c64754b6aba7914ba116e743bf64ea236b',
   config: settingsOfLevels.fields,
   phases: [],
   state: rulesOfLevels.state,
@@ -464,7 +465,7 @@ function reactOfSupplies(name: string): Reaction<SuppliesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:110 */
+/** spec/cluster/models/fencer.mu:111 */
 function onSwitchSupply(x: SuppliesWork, { device, action }: SwitchSupply, peer: NodeId): void {
   const { self, state } = x
   state.unpowered = x.wrote(
@@ -488,8 +489,8 @@ const settingsOfSupplies: Settings<SuppliesConfig> = {
 }
 
 const sitesOfSupplies: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 111, column: 5, text: 'unpowered := if action == "off" then unpowered + { device } else unpowered - { device }', field: 'unpowered' },
-  /* 1 */ { kind: 'if', file, line: 112, column: 8, text: 'unpowered == { "left", "right" }' },
+  /* 0 */ { kind: 'assign', file, line: 112, column: 5, text: 'unpowered := if action == "off" then unpowered + { device } else unpowered - { device }', field: 'unpowered' },
+  /* 1 */ { kind: 'if', file, line: 113, column: 8, text: 'unpowered == { "left", "right" }' },
 ]
 
 const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
@@ -501,7 +502,7 @@ const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
   draft: (before, write) => produce<SuppliesState, Open<SuppliesState>>(before, write),
 }
 
-/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:106) */
+/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:107) */
 export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   hears: never,
   emits: PoweredOff | PoweredOn,
@@ -510,7 +511,7 @@ export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   kind: 'machine',
   name: 'Supplies',
   module: 'cluster/models/fencer',
-  hash: '0a6ed4f26345d1d98031bebe3e404aec6c6cbcad9f0ae62ade87ed1f8924ddc9',
+  hash: '548b0d62be208a8814401e4c1de9f1c8d9942c60ae40c3cc6d0375588c872806',
   config: settingsOfSupplies.fields,
   phases: [],
   state: rulesOfSupplies.state,
@@ -563,7 +564,7 @@ function reactOfSupplyClient(name: string): Reaction<SupplyClientWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:126 */
+/** spec/cluster/models/fencer.mu:127 */
 function onTakeTurn(x: SupplyClientWork): void {
   const request = Request$({
     name: 'c',
@@ -576,12 +577,12 @@ function onTakeTurn(x: SupplyClientWork): void {
   x.emit(FencingWanted$({ kind: 'FencingWanted', node: 3, request }))
 }
 
-/** spec/cluster/models/fencer.mu:130 */
+/** spec/cluster/models/fencer.mu:131 */
 function onMerge(x: SupplyClientWork): void {
   x.emit(Regular$({ kind: 'Regular', ring: Ring$({ rep: 1, seq: 1 }), members: setOf<NodeId>([1, 2, 3]) }))
 }
 
-/** spec/cluster/models/fencer.mu:131 */
+/** spec/cluster/models/fencer.mu:132 */
 function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   const level = Level$({ index: 1, selector: 'c', byName: true, devices: List.of<string>('left', 'right') })
   x.emit(Surveyed$({
@@ -594,12 +595,12 @@ function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:135 */
+/** spec/cluster/models/fencer.mu:136 */
 function onShootOfSupplyClient(x: SupplyClientWork, { device, action }: Shoot): void {
   x.send(SwitchSupply$({ kind: 'SwitchSupply', device, action }), 3)
 }
 
-/** spec/cluster/models/fencer.mu:136 */
+/** spec/cluster/models/fencer.mu:137 */
 function onSupplySwitched(x: SupplyClientWork, { device }: SupplySwitched): void {
   x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true }))
 }
@@ -619,7 +620,7 @@ const rulesOfSupplyClient: Rules<SupplyClientConfig, SupplyClientState> = {
   draft: (before, write) => produce<SupplyClientState, Open<SupplyClientState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:125 */
+/** spec/cluster/models/fencer.mu:126 */
 export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   hears: TakeTurn | Merge | Survey | Shoot,
   emits: FencingWanted | Regular | Surveyed | Shot,
@@ -628,7 +629,7 @@ export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   kind: 'machine',
   name: 'SupplyClient',
   module: 'cluster/models/fencer',
-  hash: '3d036dabea8e775f25e38a6c8b7b9e03e8c6a4248841f6d30938af0bfa5cea96',
+  hash: '9e4c8d536780f622ed6e47281abbb6e8db34c415bc1e88135bcf479e157bf815',
   config: settingsOfSupplyClient.fields,
   phases: [],
   state: rulesOfSupplyClient.state,

@@ -26,7 +26,7 @@ import {
 } from '../../cluster/controller.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
 
-/** Words that go over the ring in parts, while rings are abandoned halfway. */
+/** Fragmented controller messages, with interrupted membership changes. */
 
 const file = 'spec/cluster/models/fragmentation.mu'
 
@@ -92,11 +92,11 @@ function onRegular(x: AnnouncerWork, { ring, members }: Regular): void {
 }
 
 /** spec/cluster/models/fragmentation.mu:22 */
-function onAnnounced(x: AnnouncerWork, { word, from: from2 }: Announced): void {
+function onAnnounced(x: AnnouncerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
-    if (word.kind === 'Expired') {
-      const { ring, place } = word
+    if (msg.kind === 'Expired') {
+      const { ring, place } = msg
       if (x.asked(3, same(place.ring, ring))) {
         if (x.asked(4, same(ring, state.current))) {
           state.heard = x.wrote(5, union(state.heard, setOf<NodeId>([from2])))
@@ -139,7 +139,10 @@ const rules: Rules<AnnouncerConfig, AnnouncerState> = {
   draft: (before, write) => produce<AnnouncerState, Open<AnnouncerState>>(before, write),
 }
 
-/** Says one word on each ring. Both of its parts name the ring. (spec/cluster/models/fragmentation.mu:8) */
+/**
+ * Multicasts one message on each ring. Both of its fragments contain the ring id, so a mixture of two messages is detected.
+ * (spec/cluster/models/fragmentation.mu:8)
+ */
 export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   hears: Regular | Announced,
   emits: Announce,
@@ -148,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'c1f5a952f002b39d973359431fe2e473f1715ef3b98268c310f5e6333a97b681',
+  hash: 'f46291679a480acc173447ace8dddbab2dcd62478072715c7622ec4386faf3a5',
   config: settings.fields,
   phases: [],
   state: rules.state,

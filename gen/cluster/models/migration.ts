@@ -261,7 +261,7 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
 }
 
 /**
- * Where the guest really runs. After `Fail`, a half of a migration does its work and reports a failure.
+ * Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure.
  * (spec/cluster/models/migration.mu:20)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
@@ -272,7 +272,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: '050e0bbc5042473ced428a73a3b678d72f9939c58e90721d5e7f0363fd1c44d4',
+  hash: '20f2e59faa306b9e8a8483161ee94a4fc81c02598f279cba850be708b426a202',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -396,7 +396,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: 'b1ca955ba9453817891cad9017b232c550ffc946f35194f250bc0105043a37e1',
+  hash: 'c642df798f5e1797760e0585aa1f9a2f4c51378928516fea0a82358ec2d0810c',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

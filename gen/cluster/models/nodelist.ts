@@ -74,7 +74,7 @@ const file = 'spec/cluster/models/nodelist.mu'
 const { int, min, valueAt } = partialOps(file)
 
 /**
- * Views have no numbers, and controllers need those of rings: members agree on one first.
+ * The payload of a multicast. Abstract views have no sequence numbers, which controllers need, so the members first agree on one.
  * (spec/cluster/models/nodelist.mu:16)
  */
 export type Carried =
@@ -91,8 +91,9 @@ export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Ca
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Carried; readonly from: NodeId }
 
 /**
- * The file of this node is reloaded: with node 3, without it, without it and with a higher version, without any nodelist; or
- * without node 3 and with a mistake. (spec/cluster/models/nodelist.mu:23)
+ * The new contents of a reloaded file. `With` and `Without`: it lists node 3, or does not. `Newer`: it lacks node 3 and has a higher
+ * version. `Blank`: it has no nodelist. `Broken`: it lacks node 3 and has an error, so the reload fails.
+ * (spec/cluster/models/nodelist.mu:23)
  */
 export type Edit = 'With' | 'Without' | 'Newer' | 'Blank' | 'Broken'
 
@@ -244,21 +245,21 @@ function onView(x: SurroundingsWork, { members }: View): void {
 }
 
 /** spec/cluster/models/nodelist.mu:52 */
-function onAnnounce(x: SurroundingsWork, { word }: Announce): void {
-  x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word }) }))
+function onAnnounce(x: SurroundingsWork, { word: msg }: Announce): void {
+  x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
 /** spec/cluster/models/nodelist.mu:53 */
 function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
-    const { word } = payload
-    x.emit(Announced$({ kind: 'Announced', word, from: from2 }))
+    const { word: msg } = payload
+    x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
     state.highest = x.wrote(3, Math.max(state.highest, int(seq + 1, '57:33')))
     state.silent = x.wrote(4, without(state.silent, setOf<NodeId>([from2])))
-    if (!x.asked(5, size(state.silent) === 0)) return x.refuse(5) // not all have said it
+    if (!x.asked(5, size(state.silent) === 0)) return x.refuse(5) // some members have not proposed a number yet
     const ring = Ring$({ rep: min(state.view, '60:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
@@ -323,7 +324,7 @@ const sitesOfSurroundings: readonly Site[] = [
   /* 2 */ { kind: 'assign', file, line: 48, column: 5, text: 'lost := {}', field: 'lost' },
   /* 3 */ { kind: 'assign', file, line: 57, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
   /* 4 */ { kind: 'assign', file, line: 58, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 5 */ { kind: 'when', file, line: 59, column: 14, text: 'silent == {}', reason: 'not all have said it' },
+  /* 5 */ { kind: 'when', file, line: 59, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
   /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'lost := lost + { node }', field: 'lost' },
   /* 7 */ { kind: 'assign', file, line: 74, column: 5, text: 'lost := {}', field: 'lost' },
 ]
@@ -341,7 +342,7 @@ const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
 }
 
 /**
- * All that is around the two machines. Agents are quick, and fencing takes its time.
+ * Simulates the ring, the agents and the fencer. Agents answer at once, and fencing takes time.
  * (spec/cluster/models/nodelist.mu:31)
  */
 export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
@@ -352,7 +353,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   kind: 'machine',
   name: 'Surroundings',
   module: 'cluster/models/nodelist',
-  hash: 'bf25985d7cfbb6ff527eff889f12bb557547c1f82908940049bccd3c958912ef',
+  hash: 'f7ccde6aab12d94f678b562218c8531ebdff644be05945c3e694273da44df87b',
   config: settingsOfSurroundings.fields,
   phases: [],
   state: rulesOfSurroundings.state,
@@ -386,7 +387,7 @@ export interface NodelistLawsState {
   /** Nodes on which a reload has delisted node 3. */
   readonly edges: SortedSet<NodeId>
   readonly unfenced: SortedSet<NodeId>
-  /** Nodes that have had a new ring or another file since they last spoke. */
+  /** Nodes that have had a new ring or a changed file since their last snapshot. */
   readonly prompted: SortedSet<NodeId>
   readonly removals: boolean
   readonly armed: SortedSet<Named>
@@ -567,12 +568,15 @@ const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
   draft: (before, write) => produce<NodelistLawsState, Open<NodelistLawsState>>(before, write),
 }
 
-/** It keeps its own account of files, rings and fencing. (spec/cluster/models/nodelist.mu:88) */
+/**
+ * Checks each amendment against an independent record of files, rings and fencing.
+ * (spec/cluster/models/nodelist.mu:88)
+ */
 export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
   kind: 'monitor',
   name: 'NodelistLaws',
   module: 'cluster/models/nodelist',
-  hash: '796802eaf3019b576c7cc169487f0acd1be6f3668d94ad3e11240be5a59a48c9',
+  hash: '60476b25349b30cf2542e9396ff39b187827e24491773e04ceba31fb0cc4994f',
   config: settingsOfNodelistLaws.fields,
   phases: [],
   state: rulesOfNodelistLaws.state,
@@ -671,12 +675,12 @@ const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
   draft: (before, write) => produce<SilenceState, Open<SilenceState>>(before, write),
 }
 
-/** NL10 (spec/cluster/models/nodelist.mu:140) */
+/** NL10: without `dynamic: 1`, the machine has no effect. (spec/cluster/models/nodelist.mu:140) */
 export const Silence: Machine<SilenceConfig, SilenceState> = {
   kind: 'monitor',
   name: 'Silence',
   module: 'cluster/models/nodelist',
-  hash: 'abc066319abb140867f36c30ca9810f59c83705f73852d75d1413470f3b260bc',
+  hash: '17a85d1c92b9c2e40b5542ecd813c2bd659022afdad70d4f1ada06d939d6c4d9',
   config: settingsOfSilence.fields,
   phases: [],
   state: rulesOfSilence.state,

@@ -39,25 +39,25 @@ import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import type { Value } from '../../policy/values.ts'
 
 /**
- * What agents are told of recoveries: a group of `base` and `service`, which needs it, under the real controller and policy engine.
+ * Recovery hints under the real controller and scheduler, for a group of `base` and `service`, which depends on `base`.
  */
 
 const file = 'spec/cluster/models/recovery.mu'
 const { int, itemAt } = partialOps(file)
 
 /**
- * Choices of the world: `base` dies; its next start fails; its failures are cleaned up; this node goes to standby.
- * (spec/cluster/models/recovery.mu:14)
+ * Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
+ * `StepBack`: this node goes into standby. (spec/cluster/models/recovery.mu:15)
  */
 export type BaseDies = Rec & { readonly kind: 'BaseDies' }
 
-/** spec/cluster/models/recovery.mu:15 */
+/** spec/cluster/models/recovery.mu:16 */
 export type BaseBreaks = Rec & { readonly kind: 'BaseBreaks' }
 
-/** spec/cluster/models/recovery.mu:16 */
+/** spec/cluster/models/recovery.mu:17 */
 export type Forgive = Rec & { readonly kind: 'Forgive' }
 
-/** spec/cluster/models/recovery.mu:17 */
+/** spec/cluster/models/recovery.mu:18 */
 export type StepBack = Rec & { readonly kind: 'StepBack' }
 
 export const BaseDiesShape: RecordShape = { kind: 'record', name: 'BaseDies', tag: true, fields: [] }
@@ -79,10 +79,10 @@ const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
 export const threshold: number = 3
 
-/** spec/cluster/models/recovery.mu:102 */
+/** spec/cluster/models/recovery.mu:103 */
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
-  const member = alter(itemAt(cib.resources, 0, '104:31'), { parent: 0 })
+  const member = alter(itemAt(cib.resources, 0, '105:31'), { parent: 0 })
   const tries = alter(value('3', null, null), { score: threshold, number: threshold })
   const resources = List.of<ResourceEntry>(
     alter(member, {
@@ -105,7 +105,7 @@ export interface GroupAgentsConfig {
 export interface GroupAgentsState {
   readonly active: SortedSet<string>
   readonly told: SortedMap<string, Notice>
-  /** They were told of a start here, and have heard nothing since. */
+  /** Resources whose last hint announced a local start that has not been attempted yet. */
   readonly expecting: SortedSet<string>
   readonly broken: boolean
   readonly deaths: number
@@ -156,14 +156,14 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:37 */
+/** spec/cluster/models/recovery.mu:38 */
 function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   const { state } = x
   if (x.asked(0, job.task === 'start')) {
     state.expecting = x.wrote(1, without(state.expecting, setOf<string>([job.name])))
   }
   if (notice === null) {
-    x.ignore('it is no stop')
+    x.ignore('the operation is not a stop')
   } else {
     const key = job.name
     state.told = x.wrote(2, put(state.told, key, notice))
@@ -181,7 +181,7 @@ function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   }
 }
 
-/** spec/cluster/models/recovery.mu:52 */
+/** spec/cluster/models/recovery.mu:53 */
 function onWorks(x: GroupAgentsWork, { job }: Works): void {
   const { config, state } = x
   const fails = job.task === 'settle' || job.task === 'start' && job.name === 'base' && state.broken
@@ -199,32 +199,32 @@ function onWorks(x: GroupAgentsWork, { job }: Works): void {
   end(x, job, fails ? 1 : 0)
 }
 
-/** spec/cluster/models/recovery.mu:63 */
+/** spec/cluster/models/recovery.mu:64 */
 function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
   state.active = x.wrote(9, without(state.active, setOf<string>(['base'])))
-  state.deaths = x.wrote(10, int(state.deaths + 1, '66:15'))
+  state.deaths = x.wrote(10, int(state.deaths + 1, '67:15'))
 }
 
-/** spec/cluster/models/recovery.mu:68 */
+/** spec/cluster/models/recovery.mu:69 */
 function onBaseBreaks(x: GroupAgentsWork): void {
   const { state } = x
   state.broken = x.wrote(11, true)
 }
 
-/** spec/cluster/models/recovery.mu:69 */
+/** spec/cluster/models/recovery.mu:70 */
 function onForgive(x: GroupAgentsWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 1, order: CleanUp$({ kind: 'CleanUp', resource: 'base' }) }))
 }
 
-/** spec/cluster/models/recovery.mu:70 */
+/** spec/cluster/models/recovery.mu:71 */
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
   x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
 }
 
-/** spec/cluster/models/recovery.mu:61 */
+/** spec/cluster/models/recovery.mu:62 */
 function end(x: GroupAgentsWork, job: Job, code: number): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
@@ -240,18 +240,18 @@ const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
 }
 
 const sitesOfGroupAgents: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 38, column: 8, text: 'job.task == "start"' },
-  /* 1 */ { kind: 'assign', file, line: 38, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
-  /* 2 */ { kind: 'assign', file, line: 42, column: 9, text: 'told[job.name] := n', field: 'told' },
-  /* 3 */ { kind: 'assign', file, line: 43, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
-  /* 4 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == "monitor"' },
-  /* 5 */ { kind: 'if', file, line: 55, column: 8, text: 'not fails' },
-  /* 6 */ { kind: 'assign', file, line: 56, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 58, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
-  /* 8 */ { kind: 'when', file, line: 64, column: 10, text: '"base" in active', reason: 'it does not run' },
-  /* 9 */ { kind: 'assign', file, line: 65, column: 5, text: 'active := active - { "base" }', field: 'active' },
-  /* 10 */ { kind: 'assign', file, line: 66, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
-  /* 11 */ { kind: 'assign', file, line: 68, column: 19, text: 'broken := true', field: 'broken' },
+  /* 0 */ { kind: 'if', file, line: 39, column: 8, text: 'job.task == "start"' },
+  /* 1 */ { kind: 'assign', file, line: 39, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
+  /* 2 */ { kind: 'assign', file, line: 43, column: 9, text: 'told[job.name] := n', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 44, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
+  /* 4 */ { kind: 'if', file, line: 47, column: 8, text: 'job.task == "monitor"' },
+  /* 5 */ { kind: 'if', file, line: 56, column: 8, text: 'not fails' },
+  /* 6 */ { kind: 'assign', file, line: 57, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 59, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
+  /* 8 */ { kind: 'when', file, line: 65, column: 10, text: '"base" in active', reason: 'it does not run' },
+  /* 9 */ { kind: 'assign', file, line: 66, column: 5, text: 'active := active - { "base" }', field: 'active' },
+  /* 10 */ { kind: 'assign', file, line: 67, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
+  /* 11 */ { kind: 'assign', file, line: 69, column: 19, text: 'broken := true', field: 'broken' },
 ]
 
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
@@ -267,7 +267,7 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   draft: (before, write) => produce<GroupAgentsState, Open<GroupAgentsState>>(before, write),
 }
 
-/** Agents that remember what their last stop told them. (spec/cluster/models/recovery.mu:22) */
+/** Agents that remember the hint of their last stop. (spec/cluster/models/recovery.mu:23) */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
   emits: Ended | Settles | Ask,
@@ -276,7 +276,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   kind: 'machine',
   name: 'GroupAgents',
   module: 'cluster/models/recovery',
-  hash: '3c290798267b1658319dfe5e530e84f1401586c85eb4f31e7248929e759561aa',
+  hash: '77e135c39d8fc41b69648201b5450d9c601914b06fd6f7526811fde478111d64',
   config: settingsOfGroupAgents.fields,
   phases: [],
   state: rulesOfGroupAgents.state,
@@ -296,7 +296,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
 export interface AnnouncementsConfig {}
 
 export interface AnnouncementsState {
-  /** Where an agent that asks for settling stops may get one. */
+  /** The nodes on which an agent has asked for a settling stop and may still get one. */
   readonly owed: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -331,13 +331,13 @@ function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:80 */
+/** spec/cluster/models/recovery.mu:81 */
 function onSettles(x: AnnouncementsWork, node: NodeId): void {
   const { state } = x
   state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/recovery.mu:81 */
+/** spec/cluster/models/recovery.mu:82 */
 function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
@@ -348,9 +348,9 @@ function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: 
   }
 }
 
-/** spec/cluster/models/recovery.mu:93 */
-function onAnnounce(x: AnnouncementsWork, { word }: Announce, node: NodeId): void {
-  x.assert(6, 'changesNothing', word.kind === 'Ran' ? word.job.task !== 'settle' : true)
+/** spec/cluster/models/recovery.mu:94 */
+function onAnnounce(x: AnnouncementsWork, { word: msg }: Announce, node: NodeId): void {
+  x.assert(6, 'changesNothing', msg.kind === 'Ran' ? msg.job.task !== 'settle' : true)
 }
 
 const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
@@ -360,13 +360,13 @@ const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
 }
 
 const sitesOfAnnouncements: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 80, column: 24, text: 'owed := owed + { node }', field: 'owed' },
-  /* 1 */ { kind: 'assert', file, line: 83, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
-  /* 2 */ { kind: 'assert', file, line: 88, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
-  /* 3 */ { kind: 'assert', file, line: 90, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
-  /* 4 */ { kind: 'if', file, line: 91, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
-  /* 5 */ { kind: 'assign', file, line: 91, column: 70, text: 'owed := owed - { node }', field: 'owed' },
-  /* 6 */ { kind: 'assert', file, line: 95, column: 28, text: 'match word { Ran(job, _) => job.task != "settle" _ => true }' },
+  /* 0 */ { kind: 'assign', file, line: 81, column: 24, text: 'owed := owed + { node }', field: 'owed' },
+  /* 1 */ { kind: 'assert', file, line: 84, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
+  /* 2 */ { kind: 'assert', file, line: 89, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
+  /* 3 */ { kind: 'assert', file, line: 91, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
+  /* 4 */ { kind: 'if', file, line: 92, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
+  /* 5 */ { kind: 'assign', file, line: 92, column: 70, text: 'owed := owed - { node }', field: 'owed' },
+  /* 6 */ { kind: 'assert', file, line: 96, column: 28, text: 'match msg { Ran(job, _) => job.task != "settle" _ => true }' },
 ]
 
 const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
@@ -378,12 +378,12 @@ const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
   draft: (before, write) => produce<AnnouncementsState, Open<AnnouncementsState>>(before, write),
 }
 
-/** spec/cluster/models/recovery.mu:75 */
+/** spec/cluster/models/recovery.mu:76 */
 export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   kind: 'monitor',
   name: 'Announcements',
   module: 'cluster/models/recovery',
-  hash: 'c81a4e8454bb7e65b8ba73473caef721d79c35de5ec9d25ef1a95efd30243a3d',
+  hash: '42131ba89e6708b273bb8e1c5ed18b85ade24a729fa6cb54e36222957451b6fc',
   config: settingsOfAnnouncements.fields,
   phases: [],
   state: rulesOfAnnouncements.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '2696bd4b58be1efb02d159482d72c53ffbd2b86f2ec364c3dbf7d00452537ff5',
+  hash: 'af3cc817c30a416450e132b0532e5e17a2dcc20acee4150ed4f7dbea953099de',
   config: settings.fields,
   phases: [],
   state: rules.state,

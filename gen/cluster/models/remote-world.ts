@@ -66,8 +66,8 @@ import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/ty
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
 
 /**
- * The controller's world with one satellite. Adoption is reduced to what `satellite` guarantees: the first member of a quorate ring
- * connects, and the satellite takes no bond of an earlier ring than the last.
+ * The controller's environment with one satellite. Adoption is reduced to the guarantees of `satellite/satellite`: the first member of
+ * a quorate ring connects, and the satellite refuses a parent from an earlier ring than that of its last parent.
  */
 
 const file = 'spec/cluster/models/remote-world.mu'
@@ -86,7 +86,7 @@ export type Listening = Rec & { readonly kind: 'Listening' }
 export type Closed = Rec & { readonly kind: 'Closed' }
 
 /**
- * Faults at the satellite: its connection breaks; the same, and it stays out of reach; it is back in reach.
+ * Faults at the satellite. `Snap`: its connection breaks. `Isolate`: it also stays unreachable. `Reconnect`: it is reachable again.
  * (spec/cluster/models/remote-world.mu:49)
  */
 export type Snap = Rec & { readonly kind: 'Snap' }
@@ -247,7 +247,7 @@ function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): v
   if (x.asked(4, state.chosen && !state.open)) {
     x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
   }
-  if (!x.asked(5, state.open && !state.chosen)) return x.refuse(5) // it keeps what it has
+  if (!x.asked(5, state.open && !state.chosen)) return x.refuse(5) // the connection need not be closed
   x.send(Closed$({ kind: 'Closed' }), outpost)
   close(x)
 }
@@ -281,8 +281,8 @@ function onGone(x: AdopterWork, { peer }: Gone): void {
 }
 
 /** spec/cluster/models/remote-world.mu:83 */
-function onPrepare(x: AdopterWork, { satellite, tenure, directive, notice }: Prepare): void {
-  x.emit(Prepared$({ kind: 'Prepared', satellite, tenure, directive, notice, call: '' }))
+function onPrepare(x: AdopterWork, { satellite, tenure: session, directive, notice }: Prepare): void {
+  x.emit(Prepared$({ kind: 'Prepared', satellite, tenure: session, directive, notice, call: '' }))
 }
 
 /** spec/cluster/models/remote-world.mu:79 */
@@ -306,7 +306,7 @@ const sitesOfAdopter: readonly Site[] = [
   /* 2 */ { kind: 'assign', file, line: 59, column: 22, text: 'formed := ring', field: 'formed' },
   /* 3 */ { kind: 'assign', file, line: 61, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
   /* 4 */ { kind: 'if', file, line: 62, column: 8, text: 'chosen and not open' },
-  /* 5 */ { kind: 'when', file, line: 63, column: 10, text: 'open and not chosen', reason: 'it keeps what it has' },
+  /* 5 */ { kind: 'when', file, line: 63, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
   /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'open := chosen', field: 'open' },
   /* 7 */ { kind: 'if', file, line: 70, column: 8, text: 'chosen' },
   /* 8 */ { kind: 'if', file, line: 74, column: 8, text: 'chosen' },
@@ -333,7 +333,7 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
   kind: 'machine',
   name: 'Adopter',
   module: 'cluster/models/remote-world',
-  hash: 'a5d974be5bffd115e581336ea1b74f69e60d65ce238552cb707aed7fddfa2e45',
+  hash: 'efd257467f4e51a48e2079c4c50b6543b10a39b7168a63775b1bb169f27fa7b2',
   config: settingsOfAdopter.fields,
   phases: [],
   state: rulesOfAdopter.state,
@@ -423,7 +423,7 @@ function onWelcome(x: OutpostWork, { boots }: Welcome): void {
 /** spec/cluster/models/remote-world.mu:107 */
 function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   const { state } = x
-  // it is not reached, or has a later bond
+  // the satellite is unreachable, or has had a parent from a later ring
   if (!x.asked(5, state.welcomed && !state.isolated && ring.seq >= state.latest)) return x.refuse(5)
   state.latest = x.wrote(6, ring.seq)
   state.parent = x.wrote(7, peer)
@@ -431,29 +431,29 @@ function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
 }
 
-/** spec/cluster/models/remote-world.mu:114 */
+/** spec/cluster/models/remote-world.mu:115 */
 function onClosed(x: OutpostWork, peer: NodeId): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:115 */
+/** spec/cluster/models/remote-world.mu:116 */
 function onGoneOfOutpost(x: OutpostWork, { peer }: Gone): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:121 */
+/** spec/cluster/models/remote-world.mu:122 */
 function onSnap(x: OutpostWork): void {
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:122 */
+/** spec/cluster/models/remote-world.mu:123 */
 function onIsolate(x: OutpostWork): void {
   const { state } = x
   state.isolated = x.wrote(8, true)
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:131 */
+/** spec/cluster/models/remote-world.mu:132 */
 function onReconnect(x: OutpostWork): void {
   const { config, state } = x
   if (!x.asked(9, state.isolated)) return x.refuse(9) // it is in reach
@@ -461,30 +461,30 @@ function onReconnect(x: OutpostWork): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:136 */
+/** spec/cluster/models/remote-world.mu:137 */
 function onKillDaemon(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:137 */
+/** spec/cluster/models/remote-world.mu:138 */
 function onKill(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:138 */
+/** spec/cluster/models/remote-world.mu:139 */
 function onReleased(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:116 */
+/** spec/cluster/models/remote-world.mu:117 */
 function detach(x: OutpostWork, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(0, state.parent === peer)) return // an earlier parent
+  if (!x.asked(0, state.parent === peer)) return // the peer is not the current parent
   state.parent = x.wrote(1, null)
   x.emit(Detached$({ kind: 'Detached' }))
 }
 
-/** spec/cluster/models/remote-world.mu:126 */
+/** spec/cluster/models/remote-world.mu:127 */
 function snap(x: OutpostWork): void {
   const { self, state } = x
   if (!x.asked(2, state.parent !== null)) return // it has no connection
@@ -492,10 +492,10 @@ function snap(x: OutpostWork): void {
   detach(x, state.parent ?? self)
 }
 
-/** spec/cluster/models/remote-world.mu:139 */
+/** spec/cluster/models/remote-world.mu:140 */
 function end(x: OutpostWork): void {
   const { state } = x
-  if (!x.asked(3, state.welcomed)) return // for an earlier incarnation
+  if (!x.asked(3, state.welcomed)) return // the input is for an earlier incarnation
   x.emit(Dark$({ kind: 'Dark' }))
 }
 
@@ -509,17 +509,17 @@ const settingsOfOutpost: Settings<OutpostConfig> = {
 }
 
 const sitesOfOutpost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 117, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'parent := None', field: 'parent' },
-  /* 2 */ { kind: 'when', file, line: 127, column: 10, text: 'parent != None', reason: 'it has no connection' },
-  /* 3 */ { kind: 'when', file, line: 140, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 0 */ { kind: 'when', file, line: 118, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 1 */ { kind: 'assign', file, line: 119, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 128, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 141, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
   /* 4 */ { kind: 'assign', file, line: 103, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 5 */ { kind: 'when', file, line: 108, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'it is not reached, or has a later bond' },
-  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'latest := ring.seq', field: 'latest' },
-  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'parent := Some(peer)', field: 'parent' },
-  /* 8 */ { kind: 'assign', file, line: 123, column: 5, text: 'isolated := true', field: 'isolated' },
-  /* 9 */ { kind: 'when', file, line: 132, column: 10, text: 'isolated', reason: 'it is in reach' },
-  /* 10 */ { kind: 'assign', file, line: 133, column: 5, text: 'isolated := false', field: 'isolated' },
+  /* 5 */ { kind: 'when', file, line: 108, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
+  /* 6 */ { kind: 'assign', file, line: 110, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'assign', file, line: 111, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 8 */ { kind: 'assign', file, line: 124, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 9 */ { kind: 'when', file, line: 133, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 10 */ { kind: 'assign', file, line: 134, column: 5, text: 'isolated := false', field: 'isolated' },
 ]
 
 const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
@@ -543,7 +543,7 @@ export const Outpost: Machine<OutpostConfig, OutpostState, {
   kind: 'machine',
   name: 'Outpost',
   module: 'cluster/models/remote-world',
-  hash: '906c9348a0dcb9979e715f7e2704a3e2f263988935b3962838a38e9ff6c4a58d',
+  hash: '69fc4cd83b2522af011957b17d6aa993612f78934a592ed07f28c6180413ae3f',
   config: settingsOfOutpost.fields,
   phases: [],
   state: rulesOfOutpost.state,
@@ -609,7 +609,7 @@ function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:157 */
+/** spec/cluster/models/remote-world.mu:158 */
 function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
@@ -619,15 +619,15 @@ function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:162 */
+/** spec/cluster/models/remote-world.mu:163 */
 function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
   state.running = x.wrote(5, true)
-  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '165:5'))
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '166:5'))
 }
 
-/** spec/cluster/models/remote-world.mu:167 */
+/** spec/cluster/models/remote-world.mu:168 */
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === outpost)) {
@@ -635,7 +635,7 @@ function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:170 */
+/** spec/cluster/models/remote-world.mu:171 */
 function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   if (x.asked(9, machine === outpost)) {
@@ -643,7 +643,7 @@ function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:173 */
+/** spec/cluster/models/remote-world.mu:174 */
 function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(11, target === outpost)) {
@@ -651,7 +651,7 @@ function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/remote-world.mu:176 */
+/** spec/cluster/models/remote-world.mu:177 */
 function onTwice(x: OnSatelliteWork, node: NodeId): void {
   x.assert(13, 'oneAtATime', false)
 }
@@ -663,20 +663,20 @@ const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
 }
 
 const sitesOfOnSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 158, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 1 */ { kind: 'assert', file, line: 159, column: 25, text: 'job.task != "start" or not running' },
-  /* 2 */ { kind: 'if', file, line: 160, column: 8, text: 'job.task == "stop"' },
-  /* 3 */ { kind: 'assign', file, line: 160, column: 29, text: 'stopped := true', field: 'stopped' },
-  /* 4 */ { kind: 'when', file, line: 163, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 5 */ { kind: 'assign', file, line: 164, column: 5, text: 'running := true', field: 'running' },
-  /* 6 */ { kind: 'assign', file, line: 165, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
-  /* 7 */ { kind: 'if', file, line: 168, column: 8, text: 'node == outpost' },
-  /* 8 */ { kind: 'assign', file, line: 168, column: 26, text: 'running := false', field: 'running' },
-  /* 9 */ { kind: 'if', file, line: 171, column: 8, text: 'machine == outpost' },
-  /* 10 */ { kind: 'assign', file, line: 171, column: 29, text: 'running := false', field: 'running' },
-  /* 11 */ { kind: 'if', file, line: 174, column: 8, text: 'target == outpost' },
-  /* 12 */ { kind: 'assign', file, line: 174, column: 28, text: 'shot := true', field: 'shot' },
-  /* 13 */ { kind: 'assert', file, line: 176, column: 41, text: 'false' },
+  /* 0 */ { kind: 'when', file, line: 159, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 160, column: 25, text: 'job.task != "start" or not running' },
+  /* 2 */ { kind: 'if', file, line: 161, column: 8, text: 'job.task == "stop"' },
+  /* 3 */ { kind: 'assign', file, line: 161, column: 29, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 164, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 165, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 166, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 169, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 169, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 172, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 172, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 175, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 175, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 177, column: 41, text: 'false' },
 ]
 
 const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
@@ -691,12 +691,15 @@ const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
   draft: (before, write) => produce<OnSatelliteState, Open<OnSatelliteState>>(before, write),
 }
 
-/** What has happened to the satellite and its resource. (spec/cluster/models/remote-world.mu:150) */
+/**
+ * Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.
+ * (spec/cluster/models/remote-world.mu:151)
+ */
 export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   kind: 'monitor',
   name: 'OnSatellite',
   module: 'cluster/models/remote-world',
-  hash: '9e36ee092507210fe472d6bc9e4809531ee8b4507075fa17ea4a1869d1ac6403',
+  hash: '0349525fdd8c659ab731887748d0f5b22145f3261bc2a0ae003a4c37314931bf',
   config: settingsOfOnSatellite.fields,
   phases: [],
   state: rulesOfOnSatellite.state,

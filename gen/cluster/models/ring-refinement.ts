@@ -21,7 +21,7 @@ import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibW
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
 
-/** The abstract ring under the controller's models (`Room`), against EVS and votequorum on two nodes. */
+/** Checks that EVS and votequorum on two nodes refine `Room`, the abstract ring of the controller's models. */
 
 const file = 'spec/cluster/models/ring-refinement.mu'
 
@@ -29,7 +29,7 @@ const file = 'spec/cluster/models/ring-refinement.mu'
 export type Utter = Rec & { readonly kind: 'Utter' }
 
 /**
- * A ring as the controller's side sees it: its members, its quorum, and whose words were delivered on it, in order.
+ * A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
  * (spec/cluster/models/ring-refinement.mu:15)
  */
 export type Seen = Rec & {
@@ -60,13 +60,13 @@ export interface OnlookerConfig {}
 
 export interface OnlookerState {
   readonly ring: Ring
-  /** As of the last signal. */
+  /** The ring as of the last signal. */
   readonly latest: Seen
   /** The same, but a new ring shows only once it is synchronised. */
   readonly synced: Seen
   readonly syncing: boolean
   readonly uttered: boolean
-  /** A word was delivered on a later ring than it was said on. */
+  /** A message was delivered on a later ring than the one on which it was sent. */
   readonly carried: boolean
   /** The latest ring has the members of the one before. */
   readonly repeated: boolean
@@ -120,13 +120,13 @@ function react(name: string): Reaction<OnlookerWork> {
 /** spec/cluster/models/ring-refinement.mu:32 */
 function onUtter(x: OnlookerWork): void {
   const { state } = x
-  // one word, on a synchronised ring of both
+  // each node sends one message, on a synchronised ring of both
   if (!x.asked(3, !state.uttered && !state.syncing && size(state.synced.members) === 2)) return x.refuse(3)
   state.uttered = x.wrote(4, true)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:37 */
+/** spec/cluster/models/ring-refinement.mu:38 */
 function onRegular(x: OnlookerWork, { members }: Regular): void {
   const { state } = x
   state.syncing = x.wrote(5, true)
@@ -134,23 +134,23 @@ function onRegular(x: OnlookerWork, { members }: Regular): void {
   state.latest = x.wrote(7, alter(state.latest, { members, heard: List.of<NodeId>() }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:42 */
+/** spec/cluster/models/ring-refinement.mu:43 */
 function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
   const { state } = x
   see(x, alter(state.latest, { quorate }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:43 */
-function onAnnounced(x: OnlookerWork, { word, from: from2 }: Announced): void {
+/** spec/cluster/models/ring-refinement.mu:44 */
+function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
-  if (x.asked(8, same(word, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
+  if (x.asked(8, same(msg, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
     see(x, alter(state.latest, { heard: append(state.latest.heard, from2) }))
   } else {
     state.carried = x.wrote(9, true)
   }
 }
 
-/** spec/cluster/models/ring-refinement.mu:50 */
+/** spec/cluster/models/ring-refinement.mu:51 */
 function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   state.ring = x.wrote(10, done2)
@@ -158,7 +158,7 @@ function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   see(x, state.latest)
 }
 
-/** spec/cluster/models/ring-refinement.mu:55 */
+/** spec/cluster/models/ring-refinement.mu:56 */
 function see(x: OnlookerWork, now: Seen): void {
   const { state } = x
   state.latest = x.wrote(0, now)
@@ -174,18 +174,18 @@ const settings: Settings<OnlookerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 56, column: 5, text: 'latest := now', field: 'latest' },
-  /* 1 */ { kind: 'if', file, line: 57, column: 8, text: 'not syncing' },
-  /* 2 */ { kind: 'assign', file, line: 57, column: 22, text: 'synced := now', field: 'synced' },
-  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'one word, on a synchronised ring of both' },
-  /* 4 */ { kind: 'assign', file, line: 34, column: 5, text: 'uttered := true', field: 'uttered' },
-  /* 5 */ { kind: 'assign', file, line: 38, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 6 */ { kind: 'assign', file, line: 39, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
-  /* 7 */ { kind: 'assign', file, line: 40, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
-  /* 8 */ { kind: 'if', file, line: 44, column: 8, text: 'word == GoesOn(ring) and not syncing' },
-  /* 9 */ { kind: 'assign', file, line: 47, column: 7, text: 'carried := true', field: 'carried' },
-  /* 10 */ { kind: 'assign', file, line: 51, column: 5, text: 'ring := done', field: 'ring' },
-  /* 11 */ { kind: 'assign', file, line: 52, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'latest := now', field: 'latest' },
+  /* 1 */ { kind: 'if', file, line: 58, column: 8, text: 'not syncing' },
+  /* 2 */ { kind: 'assign', file, line: 58, column: 22, text: 'synced := now', field: 'synced' },
+  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
+  /* 4 */ { kind: 'assign', file, line: 35, column: 5, text: 'uttered := true', field: 'uttered' },
+  /* 5 */ { kind: 'assign', file, line: 39, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 6 */ { kind: 'assign', file, line: 40, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
+  /* 7 */ { kind: 'assign', file, line: 41, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
+  /* 8 */ { kind: 'if', file, line: 45, column: 8, text: 'msg == GoesOn(ring) and not syncing' },
+  /* 9 */ { kind: 'assign', file, line: 48, column: 7, text: 'carried := true', field: 'carried' },
+  /* 10 */ { kind: 'assign', file, line: 52, column: 5, text: 'ring := done', field: 'ring' },
+  /* 11 */ { kind: 'assign', file, line: 53, column: 5, text: 'syncing := false', field: 'syncing' },
 ]
 
 const rules: Rules<OnlookerConfig, OnlookerState> = {
@@ -203,7 +203,10 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
   draft: (before, write) => produce<OnlookerState, Open<OnlookerState>>(before, write),
 }
 
-/** In the place of the controller, above either ring. (spec/cluster/models/ring-refinement.mu:18) */
+/**
+ * Stands in for the controller, above the abstract or the real ring.
+ * (spec/cluster/models/ring-refinement.mu:18)
+ */
 export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   hears: Utter | Regular | QuorumChanged | Announced | SyncDone,
   emits: Announce,
@@ -212,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '5b8b5022c6211e3787bddc04c1ad2c4e0d858b27938e1504b44cd1554aecb0e2',
+  hash: '3a303e34463f08274315c2d17335b46ae6af1f75198054009061c739ce9656ea',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -22,7 +22,7 @@ import { ticketed } from '../../cluster/models/cibs.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import type { Cib, Constraint, Ticket } from '../../policy/cib.ts'
 
-/** A site in which `web` needs the ticket `shop`, and `replica` its absence. */
+/** A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it. */
 
 const file = 'spec/cluster/models/unowned.mu'
 const { itemAt } = partialOps(file)
@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '53ff1f3a6016eaaa8c4cd7eb0a1e2ef2a182d36e80f1ac031da09b6c449b46a6',
+  hash: '03dd6b39265c2d009498f3179362d897e4a873dae745b14bf524f1ff1b85ce8f',
   config: settings.fields,
   phases: [],
   state: rules.state,

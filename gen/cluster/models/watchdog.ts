@@ -72,8 +72,8 @@ import type { Value } from '../../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 
 /**
- * Node 1 has a watchdog, and the others count on it. Time is that of node 1's clock and device, taken to be as slow as drift allows,
- * while the others' clocks are as fast.
+ * Node 1 has a watchdog, on which the others rely to fence it. Model time is that of node 1's clock and device, which run as slowly as
+ * drift allows. The other nodes' clocks run as fast as it allows.
  */
 
 const file = 'spec/cluster/models/watchdog.mu'
@@ -89,8 +89,9 @@ export type CastWord = Rec & { readonly kind: 'CastWord'; readonly payload: CibW
 export type GotWord = Rec & { readonly kind: 'GotWord'; readonly payload: CibWord; readonly from: NodeId }
 
 /**
- * Faults: a node notices no later membership change, and hears only itself; the daemon of node 1 stalls before its next write; it
- * continues; it dies; another program feeds the device. (spec/cluster/models/watchdog.mu:18)
+ * Faults. `Deafen`: a node misses all later membership changes, and receives only its own messages. `Stall`: the daemon of node 1
+ * stalls before its next write. `Proceed`: it continues. `DaemonDies`: it dies. `ForeignFeed`: another program feeds the device.
+ * (spec/cluster/models/watchdog.mu:18)
  */
 export type Deafen = Rec & { readonly kind: 'Deafen' }
 
@@ -203,10 +204,10 @@ export function withTimeout(all: SortedSet<NodeId>, ms: number): Cluster {
 
 export interface WatchdogPeersConfig {
   readonly all: SortedSet<NodeId>
-  /** Votes for quorum. */
+  /** The number of votes that quorum needs. */
   readonly quorum: number
   readonly timeout: number
-  /** In percent, of each clock. */
+  /** The drift of each clock, in percent. */
   readonly drift: number
 }
 
@@ -287,14 +288,14 @@ function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
 }
 
 /** spec/cluster/models/watchdog.mu:94 */
-function onAnnounce(x: WatchdogPeersWork, { word }: Announce): void {
-  x.emit(CastWord$({ kind: 'CastWord', payload: word }))
+function onAnnounce(x: WatchdogPeersWork, { word: msg }: Announce): void {
+  x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
 }
 
 /** spec/cluster/models/watchdog.mu:95 */
 function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): void {
   const { config, self, state } = x
-  if (!x.asked(9, !state.deaf || from2 === self)) return x.refuse(9) // it is not of its ring
+  if (!x.asked(9, !state.deaf || from2 === self)) return x.refuse(9) // the sender is not in this node's ring
   if (payload.kind === 'Ticks') {
     const { now: number2 } = payload
     propose(x, number2)
@@ -306,14 +307,14 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
         kind: 'AwaitsReset',
         ring,
         node,
-        time: div(int(time * int(100 - config.drift, '100:59'), '100:51'), int(100 + config.drift, '100:84'), '100:51'),
+        time: div(int(time * int(100 - config.drift, '100:58'), '100:50'), int(100 + config.drift, '100:83'), '100:50'),
       }),
       from: from2,
     }))
   } else {
     x.emit(Announced$({ kind: 'Announced', word: payload, from: from2 }))
   }
-  if (!x.asked(10, payload.kind === 'Brings')) return x.refuse(10) // it is no report
+  if (!x.asked(10, payload.kind === 'Brings')) return x.refuse(10) // the message is not a status report
   state.reported = x.wrote(11, union(state.reported, setOf<NodeId>([from2])))
   if (x.asked(12, same(state.reported, state.view))) {
     x.emit(Serving$({ kind: 'Serving', quorate: size(state.view) >= config.quorum }))
@@ -412,8 +413,8 @@ const sitesOfWatchdogPeers: readonly Site[] = [
   /* 6 */ { kind: 'when', file, line: 62, column: 10, text: 'not deaf', reason: 'it stays on its ring' },
   /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'view := members', field: 'view' },
   /* 8 */ { kind: 'assign', file, line: 64, column: 5, text: 'reported := {}', field: 'reported' },
-  /* 9 */ { kind: 'when', file, line: 96, column: 10, text: 'not deaf or from == self', reason: 'it is not of its ring' },
-  /* 10 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is Brings(_, _)', reason: 'it is no report' },
+  /* 9 */ { kind: 'when', file, line: 96, column: 10, text: 'not deaf or from == self', reason: 'the sender is not in this node\'s ring' },
+  /* 10 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is Brings(_, _)', reason: 'the message is not a status report' },
   /* 11 */ { kind: 'assign', file, line: 106, column: 5, text: 'reported := reported + { from }', field: 'reported' },
   /* 12 */ { kind: 'if', file, line: 107, column: 8, text: 'reported == view' },
   /* 13 */ { kind: 'if', file, line: 111, column: 8, text: '1 in nodes and self != 1 and self == max(view)' },
@@ -435,7 +436,7 @@ const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
   draft: (before, write) => produce<WatchdogPeersState, Open<WatchdogPeersState>>(before, write),
 }
 
-/** In place of the ring, the controller and the fencer. (spec/cluster/models/watchdog.mu:40) */
+/** Stands in for the ring, the controller and the fencer. (spec/cluster/models/watchdog.mu:40) */
 export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
   hears: Deafen | NewView | Announce | GotWord | SelfFencing | Depart | Condemn | ResetOver,
   emits: Regular | SyncDone | Synchronized | CastWord | Announced | Serving | AwaitReset | Departing,
@@ -444,7 +445,7 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
   kind: 'machine',
   name: 'WatchdogPeers',
   module: 'cluster/models/watchdog',
-  hash: 'a4862a95ca73e69a110b39b30522e250f2a56676ef12bb16b406fb26c95371ad',
+  hash: '8f03ca1d6078e6071486d6eb0ad74fc47fd5077a9f847a960563f18c73aaffc7',
   config: settingsOfWatchdogPeers.fields,
   phases: [],
   state: rulesOfWatchdogPeers.state,
@@ -639,7 +640,7 @@ const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {
   draft: (before, write) => produce<WatchdogChipState, Open<WatchdogChipState>>(before, write),
 }
 
-/** The device and Linux's driver. (spec/cluster/models/watchdog.mu:119) */
+/** Simulates the watchdog device and its Linux driver. (spec/cluster/models/watchdog.mu:119) */
 export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | Perish | Meddle,
   emits: WatchdogArmed | PoweredOff | Bitten,
@@ -648,7 +649,7 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   kind: 'machine',
   name: 'WatchdogChip',
   module: 'cluster/models/watchdog',
-  hash: '69c16a807228f19ab76458bb2f28552324a29269d01ae60ade3feb94a3fb9538',
+  hash: '6c9d9660219b827d759b818c0c0eae402e6892e1f441b55a6171629564e18637',
   config: settingsOfWatchdogChip.fields,
   phases: ['Writing', 'Stalling', 'Stalled', 'Closed'],
   state: rulesOfWatchdogChip.state,

@@ -9,14 +9,16 @@ import { migratable } from '../../cluster/migration.ts'
 import { type Own, runs } from '../../cluster/outcomes.ts'
 import type { Cib, Outcome } from '../../policy/cib.ts'
 
-/** What recorded runs of nodes with resources are judged by: whole nodes, too many states to explore. */
+/**
+ * Whole nodes with resources. Recorded runs are checked against these models, which have too many states to explore.
+ */
 
 const file = 'spec/cluster/models/whole-nodes.mu'
 const { itemAt } = partialOps(file)
 
 /**
- * What runs on a node, by what it knows of itself, and may run only once. The source of a live migration is stopped after the
- * target has taken over, so only `RecordedActivity` checks a resource that can migrate.
+ * The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
+ * after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
  * (spec/cluster/models/whole-nodes.mu:18)
  */
 export function alone(own: Own, cib: Cib): SortedSet<string> {
@@ -31,7 +33,7 @@ export function alone(own: Own, cib: Cib): SortedSet<string> {
 }
 
 /**
- * A stop after a failed probe: nothing has shown that the resource runs there.
+ * Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
  * (spec/cluster/models/whole-nodes.mu:22)
  */
 export function isPrecaution(outcomes: List<Outcome>): boolean {
@@ -55,7 +57,7 @@ export function isSingle(name2: string, cib: Cib): boolean {
 }
 
 /**
- * Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
+ * Whether a member regards this node as cleanly down: it was fenced, or has shut down.
  * (spec/cluster/models/whole-nodes.mu:35)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {

@@ -52,7 +52,7 @@ const file = 'spec/corosync/models/cfg.mu'
 const { valueAt } = partialOps(file)
 
 /**
- * What a client does next. Clients are synchronous: one that waits for an answer can only disconnect.
+ * A client's next action. Clients are synchronous: one that waits for an answer can only disconnect.
  * (spec/corosync/models/cfg.mu:8)
  */
 export type CfgDeed = 'Tracks' | 'Untracks' | 'Agrees' | 'Refuses' | 'Disconnects' | 'Proposes' | 'Forces' | 'Reloads'
@@ -105,10 +105,10 @@ export interface CfgClientsConfig {}
 export interface CfgClientsState {
   readonly gone: SortedSet<number>
   readonly tracking: SortedSet<number>
-  /** They wait for the answer to a shutdown, or to a reload. */
+  /** The clients that wait for the answer to a shutdown, and those that wait for a reload. */
   readonly proposers: SortedMap<number, ShutdownMode>
   readonly reloading: SortedSet<number>
-  /** Since the last proposal that found none open. */
+  /** The clients that have agreed since the current proposal was opened. */
   readonly agreed: SortedSet<number>
   readonly granted: boolean
   readonly overruled: boolean
@@ -352,7 +352,7 @@ const rules: Rules<CfgClientsConfig, CfgClientsState> = {
 }
 
 /**
- * The clients of one node, and what they have seen: the properties rely on this, and not on the state of `Cfg`.
+ * The clients of one node and their observations. The properties rely on these, not on the state of `Cfg`.
  * (spec/corosync/models/cfg.mu:13)
  */
 export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {

@@ -58,29 +58,29 @@ import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/ty
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
 
 /**
- * Drills of whole nodes: the ring, packing into datagrams, synchronisation, process groups and votequorum, with a client on
- * each node that joins a group, speaks and leaves while the network falls apart.
+ * Simulations of complete nodes: the ring, packing into datagrams, synchronisation, process groups and votequorum. A client on each
+ * node joins a group, sends messages and leaves while the network partitions.
  */
 
 const file = 'spec/corosync/models/simulated.mu'
 const { int, itemAt, mod, valueAt } = partialOps(file)
 
 /**
- * The client on this node says its next word, or first goes into the group.
+ * The client on this node sends its next message, or first joins the group.
  * (spec/corosync/models/simulated.mu:17)
  */
 export type Call = Rec & { readonly kind: 'Call' }
 
-/** It leaves, and says so, or it does not. (spec/corosync/models/simulated.mu:19) */
+/** The client leaves cleanly (`Quit`) or disconnects (`Vanish`). (spec/corosync/models/simulated.mu:19) */
 export type Quit = Rec & { readonly kind: 'Quit' }
 
 /** spec/corosync/models/simulated.mu:20 */
 export type Vanish = Rec & { readonly kind: 'Vanish' }
 
-/** Who listens to whom. (spec/corosync/models/simulated.mu:62) */
+/** A receiving node, and the node that it receives from. (spec/corosync/models/simulated.mu:62) */
 export type Ear = Rec & { readonly node: NodeId; readonly of: NodeId }
 
-/** Whether the node is quorate, and with whom. (spec/corosync/models/simulated.mu:123) */
+/** Whether a node is quorate, and its membership. (spec/corosync/models/simulated.mu:123) */
 export type Verdict = Rec & { readonly quorate: boolean; readonly members: SortedSet<NodeId> }
 
 export const CallShape: RecordShape = { kind: 'record', name: 'Call', tag: true, fields: [] }
@@ -113,7 +113,7 @@ const CpgFinalize$ = maker<CpgFinalize>('kind', 'client')
 const Ear$ = maker<Ear>('node', 'of')
 const Verdict$ = maker<Verdict>('quorate', 'members')
 
-/** What a client says, one after the other and again from the start: so a listener knows what comes next. */
+/** A client sends these messages cyclically, so a receiver knows which one comes next. */
 export const words: List<string> = List.of<string>('a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l', 'm')
 
 export interface GroupCallerConfig {}
@@ -279,9 +279,9 @@ export interface CallsConfig {}
 
 export interface CallsState {
   readonly views: SortedMap<NodeId, SortedSet<NodeId>>
-  /** The word that comes next, once one was heard. */
+  /** The index of the next expected message, once one has been received. */
   readonly next: SortedMap<Ear, number>
-  /** Nodes of which a client left at some time, or that died. */
+  /** The nodes that have crashed, or whose client has ever left. */
   readonly quit: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -449,7 +449,10 @@ const rulesOfCalls: Rules<CallsConfig, CallsState> = {
   draft: (before, write) => produce<CallsState, Open<CallsState>>(before, write),
 }
 
-/** What the clients of one group are told of each other. (spec/corosync/models/simulated.mu:65) */
+/**
+ * Checks the membership changes and messages that the clients of one group receive.
+ * (spec/corosync/models/simulated.mu:65)
+ */
 export const Calls: Machine<CallsConfig, CallsState> = {
   kind: 'monitor',
   name: 'Calls',
@@ -485,7 +488,7 @@ export interface VerdictsState {
   readonly all: SortedSet<NodeId>
   readonly rings: SortedMap<NodeId, Ring>
   readonly verdicts: SortedMap<NodeId, Verdict>
-  /** By ring, what the first of its members came to. */
+  /** For each ring, the result of the first member that decided. */
   readonly first: SortedMap<Ring, Verdict>
   readonly armed: SortedSet<Named>
 }
@@ -605,7 +608,7 @@ const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
 }
 
 /**
- * Members of a ring come to one verdict, of two partitions one at most acts, and in the end exactly who has a majority.
+ * The members of a ring agree on quorum, and at most one partition is quorate. Once the network is stable, exactly the majority is.
  * (spec/corosync/models/simulated.mu:126)
  */
 export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {

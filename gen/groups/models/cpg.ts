@@ -67,15 +67,15 @@ import {
 } from '../../totem/types.ts'
 
 /**
- * Process groups over an order of messages that splits and merges, in which nodes die and come back: synchronisation and
- * groups as they are, the ring below as a machine that promises what extended virtual synchrony does.
+ * Process groups under partitions and merges. `Sync` and `Cpg` are the real machines, and a sequencer that provides extended virtual
+ * synchrony replaces the ring.
  */
 
 const file = 'spec/groups/models/cpg.mu'
 const { int, itemAt, min, within } = partialOps(file)
 
 /**
- * A ring's protocol in one node, and the ends of it in the others: one order for what the members of a ring say.
+ * The messages between the nodes and the sequencer, which orders the multicasts of each ring.
  * (spec/groups/models/cpg.mu:9)
  */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly payload: Payload }
@@ -95,7 +95,7 @@ export type RingFormed = Rec & {
 }
 
 /**
- * Choices of the world: this node is apart from the others now; all are together again, or anew; a client speaks.
+ * Inputs from the environment: a node is partitioned away, the network heals, the ring forms again, or a client sends a message.
  * (spec/groups/models/cpg.mu:15)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly alone: NodeId }
@@ -115,7 +115,7 @@ export type Seat = Rec & { readonly node: NodeId; readonly client: number }
 /** spec/groups/models/cpg.mu:116 */
 export type Said = Rec & { readonly from: NodeId; readonly body: string }
 
-/** Who sees whom. (spec/groups/models/cpg.mu:118) */
+/** A client, and a node that it observes. (spec/groups/models/cpg.mu:118) */
 export type Sight = Rec & { readonly seat: Seat; readonly node: NodeId }
 
 export const CarryShape: RecordShape = {
@@ -262,7 +262,7 @@ function onStart(x: GroupSequencerWork): void {
 /** spec/groups/models/cpg.mu:32 */
 function onBreak(x: GroupSequencerWork, { alone }: Break): void {
   const { config, state } = x
-  if (!x.asked(3, size(state.apart) === 0)) return x.refuse(3) // one thing after the other
+  if (!x.asked(3, size(state.apart) === 0)) return x.refuse(3) // another network change is in progress
   state.apart = x.wrote(4, setOf<NodeId>([alone]))
   form(x, without(config.all, state.apart))
   form(x, state.apart)
@@ -279,7 +279,7 @@ function onMend(x: GroupSequencerWork): void {
 /** spec/groups/models/cpg.mu:43 */
 function onReform(x: GroupSequencerWork): void {
   const { config, state } = x
-  if (!x.asked(7, size(state.apart) === 0)) return x.refuse(7) // one thing after the other
+  if (!x.asked(7, size(state.apart) === 0)) return x.refuse(7) // another network change is in progress
   form(x, config.all)
 }
 
@@ -327,11 +327,11 @@ const sitesOfGroupSequencer: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 49, column: 5, text: 'highest := highest + 1', field: 'highest' },
   /* 1 */ { kind: 'assign', file, line: 55, column: 5, text: 'members := members + { n: view for n in view }', field: 'members' },
   /* 2 */ { kind: 'assign', file, line: 56, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'apart == {}', reason: 'one thing after the other' },
+  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'apart == {}', reason: 'another network change is in progress' },
   /* 4 */ { kind: 'assign', file, line: 34, column: 5, text: 'apart := { alone }', field: 'apart' },
   /* 5 */ { kind: 'when', file, line: 39, column: 10, text: 'apart != {}', reason: 'they are together' },
   /* 6 */ { kind: 'assign', file, line: 40, column: 5, text: 'apart := {}', field: 'apart' },
-  /* 7 */ { kind: 'when', file, line: 44, column: 10, text: 'apart == {}', reason: 'one thing after the other' },
+  /* 7 */ { kind: 'when', file, line: 44, column: 10, text: 'apart == {}', reason: 'another network change is in progress' },
   /* 8 */ { kind: 'if', file, line: 60, column: 8, text: 'get(rings, peer) == Some(ring)' },
 ]
 
@@ -360,7 +360,7 @@ export const GroupSequencer: Machine<GroupSequencerConfig, GroupSequencerState, 
   kind: 'machine',
   name: 'GroupSequencer',
   module: 'groups/models/cpg',
-  hash: '0c9627064f50e1bf99a71bb45a10901158fe322cae63229a2a93ca24830d55d0',
+  hash: '3e924c3a6892dfd328244375e9254a959757eeec6920b5c16ed66e0d85bf0522',
   config: settingsOfGroupSequencer.fields,
   phases: [],
   state: rulesOfGroupSequencer.state,
@@ -418,7 +418,7 @@ function reactOfGroupPort(name: string): Reaction<GroupPortWork> {
     .with('TooLate', () => onlyFor(
       'payload',
       ['ProcJoin', 'ProcLeave', 'GroupMcast', 'FilterMcast'],
-      'of a synchronisation that is over',
+      'the message belongs to a finished synchronisation',
       (x, { body }) => onTooLate(x, body as TooLate),
     ))
     .with('RingFormed', () => (x, { body }) => onRingFormed(x, body as RingFormed))
@@ -449,7 +449,7 @@ function onTooLate(x: GroupPortWork, { payload }: TooLate): void {
   } else if (payload.kind === 'FilterMcast') {
     state.late = x.wrote(3, append(state.late, payload))
   } else {
-    x.ignore('of a synchronisation that is over')
+    x.ignore('the message belongs to a finished synchronisation')
   }
 }
 
@@ -498,8 +498,8 @@ const rulesOfGroupPort: Rules<GroupPortConfig, GroupPortState> = {
 }
 
 /**
- * A node's end. Connections keep their order, so what was ordered in the old ring is heard before the new one; what was said
- * too late for it is said in the new one, behind its synchronisation. (spec/groups/models/cpg.mu:70)
+ * A node's connection to the sequencer. It is FIFO, so the old ring's messages arrive before the new ring. A message that was too late
+ * for the old ring is resent after the new ring's synchronisation. (spec/groups/models/cpg.mu:70)
  */
 export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   hears: Multicast | SyncDone,
@@ -509,7 +509,7 @@ export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   kind: 'machine',
   name: 'GroupPort',
   module: 'groups/models/cpg',
-  hash: 'f3b626db91e9fd796a2cc8d82c0b6ad2ec1cdc645f7489d45db6049b706a7ccf',
+  hash: '372c5a6c35644cec24cd2aa554fdd5d491b7b3b81318cc695d22c862d3478679',
   config: settingsOfGroupPort.fields,
   phases: [],
   state: rulesOfGroupPort.state,
@@ -587,7 +587,7 @@ const rulesOfGroupTalker: Rules<GroupTalkerConfig, GroupTalkerState> = {
   draft: (before, write) => produce<GroupTalkerState, Open<GroupTalkerState>>(before, write),
 }
 
-/** A client that never says the same twice. (spec/groups/models/cpg.mu:101) */
+/** A client whose messages are all different. (spec/groups/models/cpg.mu:101) */
 export const GroupTalker: Machine<GroupTalkerConfig, GroupTalkerState, {
   hears: Speak,
   emits: CpgMcast,
@@ -616,11 +616,11 @@ export const GroupTalker: Machine<GroupTalkerConfig, GroupTalkerState, {
 export interface GroupsConfig {}
 
 export interface GroupsState {
-  /** Who is in the group now, as each client was told last. */
+  /** The membership that was last reported to each client. */
   readonly views: SortedMap<Seat, SortedSet<Address>>
-  /** What each client was told since it came in. */
+  /** The messages that each client has received since it joined. */
   readonly heard: SortedMap<Seat, List<Said>>
-  /** What a node's client had heard of itself when it came into the view of another. */
+  /** The messages that a node's client had received when it entered the observer's view. */
   readonly old: SortedMap<Sight, List<Said>>
   readonly armed: SortedSet<Named>
 }
@@ -753,7 +753,7 @@ const rulesOfGroups: Rules<GroupsConfig, GroupsState> = {
   draft: (before, write) => produce<GroupsState, Open<GroupsState>>(before, write),
 }
 
-/** What members of a group are promised. (spec/groups/models/cpg.mu:121) */
+/** The invariants for the members of a group. (spec/groups/models/cpg.mu:121) */
 export const Groups: Machine<GroupsConfig, GroupsState> = {
   kind: 'monitor',
   name: 'Groups',
@@ -844,7 +844,7 @@ const rulesOfPlaces: Rules<PlacesConfig, PlacesState> = {
 }
 
 /**
- * How much each node has heard on its ring: at one place of the order all know the same.
+ * Counts each node's deliveries on its ring, so that nodes can be compared at the same point of the order.
  * (spec/groups/models/cpg.mu:178)
  */
 export const Places: Machine<PlacesConfig, PlacesState> = {

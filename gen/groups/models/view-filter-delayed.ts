@@ -33,12 +33,12 @@ import {
 import { type GroupMessage, GroupMessageShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /**
- * The virtual-synchrony filter where nothing is at once: each node is as late as it likes, rings end in the middle of an exchange,
- * what was sent in one ring is delivered in the next, and quorum tells of a ring before it or long after.
+ * The virtual-synchrony filter with arbitrary delays. Rings end in the middle of an exchange, a message sent in one ring may be
+ * delivered in the next, and a quorum result may arrive before its ring or long after it.
  *
- * One node stands for the ring's protocol: it puts into one order what the members of a ring say. The members that go on to a new ring
- * together have heard the same in the old one, as extended virtual synchrony promises. Another node tells of quorum, over
- * connections of its own.
+ * A sequencer replaces the ring protocol, and orders the multicasts of each ring. Members that move to a new ring together have
+ * received the same messages in the old one, as in extended virtual synchrony. Another node may report quorum over separate
+ * connections.
  */
 
 const file = 'spec/groups/models/view-filter-delayed.mu'
@@ -51,7 +51,7 @@ export type Carry = Rec & { readonly kind: 'Carry'; readonly message: GroupMessa
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly message: GroupMessage; readonly from: NodeId }
 
 /**
- * With the verdict of quorum, unless somebody else tells of it.
+ * Announces a ring. It includes the quorum result unless a separate node reports that.
  * (spec/groups/models/view-filter-delayed.mu:16)
  */
 export type RingFormed = Rec & {
@@ -74,7 +74,7 @@ export type QuorumFound = Rec & {
 export type QuorumTold = Rec & { readonly kind: 'QuorumTold'; readonly ring: Ring; readonly quorate: boolean }
 
 /**
- * Choices of the world: one node loses the others; all are together again.
+ * Inputs from the environment: one node is partitioned away, or the network heals.
  * (spec/groups/models/view-filter-delayed.mu:21)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly alone: NodeId }
@@ -150,7 +150,7 @@ const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 export interface SequencerConfig {
   readonly votes: SortedMap<NodeId, number>
   readonly enough: number
-  /** Who tells of quorum, later or earlier than the ring; without one it is told with the ring. */
+  /** The node that reports quorum, before or after the ring. Without it, the result arrives with the ring. */
   readonly teller: NodeId | null
 }
 
@@ -158,7 +158,7 @@ export interface SequencerState {
   readonly rings: SortedMap<NodeId, Ring>
   readonly members: SortedMap<NodeId, SortedSet<NodeId>>
   readonly highest: number
-  /** Who is apart from the others, known to the ring or not yet. */
+  /** The nodes that are partitioned away, whether or not the ring has detected it. */
   readonly apart: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -167,7 +167,7 @@ type SequencerGiven = Given<SequencerConfig>
 type SequencerReading = Reading<SequencerConfig, SequencerState>
 type SequencerWork = Work<SequencerConfig, SequencerState>
 
-/** Until a ring notices. */
+/** The time until the ring detects a change of the network. */
 const notice: Named = notice$({ kind: 'notice' })
 
 /** The state before `start`. */
@@ -212,7 +212,7 @@ function onStart(x: SequencerWork): void {
 /** spec/groups/models/view-filter-delayed.mu:42 */
 function onBreak(x: SequencerWork, { alone }: Break): void {
   const { state } = x
-  if (!x.asked(4, !has(state.armed, notice))) return x.refuse(4) // one thing after the other
+  if (!x.asked(4, !has(state.armed, notice))) return x.refuse(4) // another network change is in progress
   state.apart = x.wrote(5, setOf<NodeId>([alone]))
   x.arm(notice, 1000)
 }
@@ -220,7 +220,7 @@ function onBreak(x: SequencerWork, { alone }: Break): void {
 /** spec/groups/models/view-filter-delayed.mu:47 */
 function onMend(x: SequencerWork): void {
   const { state } = x
-  if (!x.asked(6, !has(state.armed, notice))) return x.refuse(6) // one thing after the other
+  if (!x.asked(6, !has(state.armed, notice))) return x.refuse(6) // another network change is in progress
   state.apart = x.wrote(7, emptySet<NodeId>())
   x.arm(notice, 1000)
 }
@@ -235,7 +235,7 @@ function onNotice(x: SequencerWork): void {
 }
 
 /**
- * A broken ring that has not noticed yet still orders what its members say, on each side for itself.
+ * Until a partition is detected, the ring still orders messages, separately on each side.
  * (spec/groups/models/view-filter-delayed.mu:75)
  */
 function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
@@ -260,8 +260,8 @@ function form(x: SequencerWork, view: SortedSet<NodeId>): void {
     config.enough
   for (const n3 of view.items) {
     const along = only(view, m => get(state.rings, n3) !== null && same(get(state.rings, m), get(state.rings, n3)))
-    const told: boolean | null = (config.teller === null ? quorate : null) as boolean | null
-    x.send(RingFormed$({ kind: 'RingFormed', ring, along, members: view, quorate: told }), n3)
+    const result: boolean | null = (config.teller === null ? quorate : null) as boolean | null
+    x.send(RingFormed$({ kind: 'RingFormed', ring, along, members: view, quorate: result }), n3)
   }
   const other = config.teller
   if (other !== null) {
@@ -291,9 +291,9 @@ const sitesOfSequencer: readonly Site[] = [
   /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'highest := highest + 1', field: 'highest' },
   /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'members := members + { n: view for n in view }', field: 'members' },
   /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 4 */ { kind: 'when', file, line: 43, column: 10, text: 'not armed(notice)', reason: 'one thing after the other' },
+  /* 4 */ { kind: 'when', file, line: 43, column: 10, text: 'not armed(notice)', reason: 'another network change is in progress' },
   /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'apart := { alone }', field: 'apart' },
-  /* 6 */ { kind: 'when', file, line: 48, column: 10, text: 'not armed(notice)', reason: 'one thing after the other' },
+  /* 6 */ { kind: 'when', file, line: 48, column: 10, text: 'not armed(notice)', reason: 'another network change is in progress' },
   /* 7 */ { kind: 'assign', file, line: 49, column: 5, text: 'apart := {}', field: 'apart' },
   /* 8 */ { kind: 'if', file, line: 54, column: 8, text: 'apart != {}' },
 ]
@@ -323,7 +323,7 @@ export const Sequencer: Machine<SequencerConfig, SequencerState, {
   kind: 'machine',
   name: 'Sequencer',
   module: 'groups/models/view-filter-delayed',
-  hash: '6dac6f53f8f20514f56c43349aaf766077dfb8009970461f07527057ebc77c6f',
+  hash: 'c9ba2d196fb4cd9ac51f685d847ab76ae3246873a3362abf42ee9fce4747caf7',
   config: settingsOfSequencer.fields,
   phases: [],
   state: rulesOfSequencer.state,
@@ -467,12 +467,12 @@ function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
 }
 
 /** spec/groups/models/view-filter-delayed.mu:94 */
-function onRingFormed(x: PortWork, { ring, along, members, quorate: told }: RingFormed): void {
+function onRingFormed(x: PortWork, { ring, along, members, quorate: result }: RingFormed): void {
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members }))
-  if (!x.asked(0, told !== null)) return x.refuse(0) // quorum is told of elsewhere
-  if (told !== null) {
-    x.emit(Quorum$({ kind: 'Quorum', ring, quorate: told }))
+  if (!x.asked(0, result !== null)) return x.refuse(0) // another node reports quorum
+  if (result !== null) {
+    x.emit(Quorum$({ kind: 'Quorum', ring, quorate: result }))
   } else {}
 }
 
@@ -490,7 +490,7 @@ const settingsOfPort: Settings<PortConfig> = {
 }
 
 const sitesOfPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'told is Some(quorate)', reason: 'quorum is told of elsewhere' },
+  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'result is Some(quorate)', reason: 'another node reports quorum' },
 ]
 
 const rulesOfPort: Rules<PortConfig, PortState> = {
@@ -509,7 +509,7 @@ export const Port: Machine<PortConfig, PortState, {
   kind: 'machine',
   name: 'Port',
   module: 'groups/models/view-filter-delayed',
-  hash: '5f2c09c08de758a293dbf556a1205d794477122b363c806e775179ce782e895d',
+  hash: 'b79226a86ed1126bd5d030f2fd7539c8a6a8143006ad31c86bf31796632e1454',
   config: settingsOfPort.fields,
   phases: [],
   state: rulesOfPort.state,

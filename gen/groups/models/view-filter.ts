@@ -82,60 +82,60 @@ import {
 } from '../../totem/types.ts'
 
 /**
- * The virtual-synchrony filter over an abstract membership that splits, merges and loses nodes. Exchanges are over before anything
- * else happens; groups/models/view-filter-delayed has them overlap.
+ * The virtual-synchrony filter over an abstract membership that splits, merges and loses nodes. Each exchange completes in one step.
+ * groups/models/view-filter-delayed interleaves exchanges with faults.
  *
- * What is promised, and where it is stated: VS1 oneOrigin; VS2 oneView, rises; VS3 sameMessages, inItsView; VS4 joinedClean,
- * evictedForGood, itself, staysOut; VS5 overlaps, primary, advances, fromTheLast; VS6 saysWhenOpen, receivesWhenOpen,
- * nothingLost, inTurn; VS7 oneView, inOrder; VS8 inOrder where quorum has connections of its own (Late3); VS9 symmetric; and
- * someoneStays. In the end: together.
+ * The models check the monitors of groups/properties, the invariant `someoneStays` and the liveness property `together`.
  */
 
 const file = 'spec/groups/models/view-filter.mu'
 const { int, maxOf, min, valueAt } = partialOps(file)
 
 /**
- * What rides on the abstract membership: who comes from where, and the filters' own messages.
- * (spec/groups/models/view-filter.mu:16)
+ * The payloads of the abstract membership: each node's previous ring, and the filters' own messages.
+ * (spec/groups/models/view-filter.mu:13)
  */
 export type Greeting = Rec & { readonly ring: Ring | null; readonly highest: number }
 
-/** spec/groups/models/view-filter.mu:17 */
+/** spec/groups/models/view-filter.mu:14 */
 export type Wire =
   | Rec & { readonly kind: 'Hello'; readonly ring: Ring | null; readonly highest: number }
   | Rec & { readonly kind: 'Group'; readonly message: GroupMessage }
 
-/** spec/groups/models/view-filter.mu:19 */
+/** spec/groups/models/view-filter.mu:16 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/models/view-filter.mu:20 */
+/** spec/groups/models/view-filter.mu:17 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Wire }
 
-/** spec/groups/models/view-filter.mu:21 */
+/** spec/groups/models/view-filter.mu:18 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Wire; readonly from: NodeId }
 
-/** Choices of the world: the process sends something; it starts anew. (spec/groups/models/view-filter.mu:75) */
+/**
+ * Inputs from the environment: the process sends a message, or restarts.
+ * (spec/groups/models/view-filter.mu:72)
+ */
 export type Say = Rec & { readonly kind: 'Say'; readonly body: string }
 
-/** spec/groups/models/view-filter.mu:76 */
+/** spec/groups/models/view-filter.mu:73 */
 export type Reset = Rec & { readonly kind: 'Reset' }
 
-/**
- * A process that keeps its state wherever it goes, and comes back with it.
- * (spec/groups/models/view-filter.mu:85)
- */
+/** Makes a process that left rejoin with its state. (spec/groups/models/view-filter.mu:82) */
 export type Back = Rec & { readonly kind: 'Back' }
 
-/** spec/groups/models/view-filter.mu:137 */
+/** spec/groups/models/view-filter.mu:132 */
 export type Member = Rec & { readonly node: NodeId; readonly incarnation: number }
 
-/** spec/groups/models/view-filter.mu:138 */
+/** spec/groups/models/view-filter.mu:133 */
 export type Message = Rec & { readonly from: NodeId; readonly body: string }
 
-/** Where a node comes from that goes on to a view. (spec/groups/models/view-filter.mu:140) */
+/**
+ * The view and the company with which a node continues into a new view.
+ * (spec/groups/models/view-filter.mu:135)
+ */
 export type Origin = Rec & { readonly view: ViewId; readonly along: SortedSet<NodeId> }
 
-/** spec/groups/models/view-filter.mu:141 */
+/** spec/groups/models/view-filter.mu:136 */
 export type Step = Rec & { readonly old: ViewId; readonly new: ViewId }
 
 export const GreetingShape: RecordShape = {
@@ -236,22 +236,22 @@ const Origin$ = maker<Origin>('view', 'along')
 const Step$ = maker<Step>('old', 'new')
 const power$ = maker<Named>('kind')
 
-/** spec/groups/models/view-filter.mu:143 */
+/** spec/groups/models/view-filter.mu:138 */
 export function isLater(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq > b.lineage.ring.seq ||
     same(a.lineage.ring, b.lineage.ring) &&
       (a.lineage.round > b.lineage.round || a.lineage.round === b.lineage.round && a.generation > b.generation)
 }
 
-/** spec/groups/models/view-filter.mu:316 */
+/** spec/groups/models/view-filter.mu:311 */
 export function follows(a: Stamp, b: Stamp): boolean {
   return a.ring.seq > b.ring.seq || same(a.ring, b.ring) && a.round > b.round
 }
 
 export interface RingsConfig {
-  /** How many nodes have quorum. */
+  /** The number of nodes needed for quorum. */
   readonly enough: number
-  /** And that nobody has it before so many nodes were together (wait_for_all). */
+  /** No node is quorate until it has been in a ring of this many nodes (wait_for_all). */
   readonly all: number
 }
 
@@ -303,7 +303,7 @@ function reactOfRings(name: string): Reaction<RingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:43 */
+/** spec/groups/models/view-filter.mu:40 */
 function onInstalled(x: RingsWork, { members }: Installed): void {
   const { state } = x
   state.gathered = x.wrote(4, members)
@@ -314,7 +314,7 @@ function onInstalled(x: RingsWork, { members }: Installed): void {
   }))
 }
 
-/** spec/groups/models/view-filter.mu:49 */
+/** spec/groups/models/view-filter.mu:46 */
 function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Hello') {
@@ -329,17 +329,17 @@ function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/groups/models/view-filter.mu:71 */
+/** spec/groups/models/view-filter.mu:68 */
 function onCast(x: RingsWork, { message }: Cast): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Group$({ kind: 'Group', message }) }))
 }
 
-/** spec/groups/models/view-filter.mu:59 */
+/** spec/groups/models/view-filter.mu:56 */
 function install(x: RingsWork): void {
   const { config, state } = x
   const ring = Ring$({
-    rep: min(state.gathered, '60:26'),
-    seq: int(1 + maxOf(valuesOf(state.hellos).items, h => h.highest, [], '60:50'), '60:46'),
+    rep: min(state.gathered, '57:26'),
+    seq: int(1 + maxOf(valuesOf(state.hellos).items, h => h.highest, [], '57:50'), '57:46'),
   })
   const along = setOf<NodeId>(
     pairs(state.hellos).filter(([n, h2]) => state.current !== null && same(h2.ring, state.current)).map(([n, h2]) => n),
@@ -365,14 +365,14 @@ const settingsOfRings: Settings<RingsConfig> = {
 }
 
 const sitesOfRings: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 62, column: 5, text: 'hellos := {}', field: 'hellos' },
-  /* 1 */ { kind: 'assign', file, line: 63, column: 5, text: 'highest := ring.seq', field: 'highest' },
-  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'current := Some(ring)', field: 'current' },
-  /* 3 */ { kind: 'assign', file, line: 67, column: 5, text: 'met := met or size(gathered) >= config.all', field: 'met' },
-  /* 4 */ { kind: 'assign', file, line: 44, column: 5, text: 'gathered := members', field: 'gathered' },
-  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'hellos := {}', field: 'hellos' },
-  /* 6 */ { kind: 'assign', file, line: 52, column: 9, text: 'hellos[peer] := Greeting(ring: ring, highest: seq)', field: 'hellos' },
-  /* 7 */ { kind: 'if', file, line: 53, column: 12, text: 'gathered subset keys(hellos)' },
+  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'hellos := {}', field: 'hellos' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'highest := ring.seq', field: 'highest' },
+  /* 2 */ { kind: 'assign', file, line: 61, column: 5, text: 'current := Some(ring)', field: 'current' },
+  /* 3 */ { kind: 'assign', file, line: 64, column: 5, text: 'met := met or size(gathered) >= config.all', field: 'met' },
+  /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'gathered := members', field: 'gathered' },
+  /* 5 */ { kind: 'assign', file, line: 42, column: 5, text: 'hellos := {}', field: 'hellos' },
+  /* 6 */ { kind: 'assign', file, line: 49, column: 9, text: 'hellos[peer] := Greeting(ring: ring, highest: seq)', field: 'hellos' },
+  /* 7 */ { kind: 'if', file, line: 50, column: 12, text: 'gathered subset keys(hellos)' },
 ]
 
 const rulesOfRings: Rules<RingsConfig, RingsState> = {
@@ -389,8 +389,8 @@ const rulesOfRings: Rules<RingsConfig, RingsState> = {
 }
 
 /**
- * A membership protocol in one exchange: of each installed view it makes a ring with an id of its own, a transitional
- * configuration, and a verdict of quorum by a number of nodes. (spec/groups/models/view-filter.mu:25)
+ * A membership protocol of one exchange. For each installed view it produces a ring id, a transitional configuration, and a quorum
+ * result based on the number of nodes. (spec/groups/models/view-filter.mu:22)
  */
 export const Rings: Machine<RingsConfig, RingsState, {
   hears: Installed | Deliver | Cast,
@@ -450,12 +450,12 @@ function reactOfSpeaker(name: string): Reaction<SpeakerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:80 */
+/** spec/groups/models/view-filter.mu:77 */
 function onSay(x: SpeakerWork, { body: body2 }: Say): void {
   x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
 }
 
-/** spec/groups/models/view-filter.mu:81 */
+/** spec/groups/models/view-filter.mu:78 */
 function onReset(x: SpeakerWork): void {
   x.emit(Restarted$({ kind: 'Restarted' }))
 }
@@ -475,7 +475,7 @@ const rulesOfSpeaker: Rules<SpeakerConfig, SpeakerState> = {
   draft: (before, write) => produce<SpeakerState, Open<SpeakerState>>(before, write),
 }
 
-/** The process above a filter. (spec/groups/models/view-filter.mu:79) */
+/** The process above a filter. (spec/groups/models/view-filter.mu:76) */
 export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   hears: Say | Reset,
   emits: ToGroup | Restarted,
@@ -542,27 +542,27 @@ function reactOfKeeper(name: string): Reaction<KeeperWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:92 */
+/** spec/groups/models/view-filter.mu:89 */
 function onGone(x: KeeperWork): void {
   const { state } = x
   state.out = x.wrote(0, true)
 }
 
-/** spec/groups/models/view-filter.mu:93 */
+/** spec/groups/models/view-filter.mu:90 */
 function onPublished(x: KeeperWork, { event }: Published): void {
   const { state } = x
-  if (!x.asked(1, event.kind === 'Installs')) return x.refuse(1) // it keeps what it has
+  if (!x.asked(1, event.kind === 'Installs')) return x.refuse(1) // no view was installed
   if (event.kind === 'Installs') {
     const { view } = event
     state.kept = x.wrote(2, view.id)
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:97 */
+/** spec/groups/models/view-filter.mu:94 */
 function onBack(x: KeeperWork): void {
   const { state } = x
   if (!x.asked(3, state.out)) return x.refuse(3) // it is there
-  if (!x.asked(4, state.kept !== null)) return x.refuse(4) // it has nothing to come with
+  if (!x.asked(4, state.kept !== null)) return x.refuse(4) // the process has no state
   const view = state.kept
   if (view !== null) {
     state.out = x.wrote(5, false)
@@ -570,7 +570,7 @@ function onBack(x: KeeperWork): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:103 */
+/** spec/groups/models/view-filter.mu:100 */
 function onResetOfKeeper(x: KeeperWork): void {
   const { state } = x
   state.kept = x.wrote(6, null)
@@ -585,14 +585,14 @@ const settingsOfKeeper: Settings<KeeperConfig> = {
 }
 
 const sitesOfKeeper: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 92, column: 13, text: 'out := true', field: 'out' },
-  /* 1 */ { kind: 'when', file, line: 94, column: 10, text: 'event is Installs(view)', reason: 'it keeps what it has' },
-  /* 2 */ { kind: 'assign', file, line: 95, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 3 */ { kind: 'when', file, line: 98, column: 10, text: 'out', reason: 'it is there' },
-  /* 4 */ { kind: 'when', file, line: 99, column: 10, text: 'kept is Some(view)', reason: 'it has nothing to come with' },
-  /* 5 */ { kind: 'assign', file, line: 100, column: 5, text: 'out := false', field: 'out' },
-  /* 6 */ { kind: 'assign', file, line: 104, column: 5, text: 'kept := None', field: 'kept' },
-  /* 7 */ { kind: 'assign', file, line: 105, column: 5, text: 'out := false', field: 'out' },
+  /* 0 */ { kind: 'assign', file, line: 89, column: 13, text: 'out := true', field: 'out' },
+  /* 1 */ { kind: 'when', file, line: 91, column: 10, text: 'event is Installs(view)', reason: 'no view was installed' },
+  /* 2 */ { kind: 'assign', file, line: 92, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 3 */ { kind: 'when', file, line: 95, column: 10, text: 'out', reason: 'it is there' },
+  /* 4 */ { kind: 'when', file, line: 96, column: 10, text: 'kept is Some(view)', reason: 'the process has no state' },
+  /* 5 */ { kind: 'assign', file, line: 97, column: 5, text: 'out := false', field: 'out' },
+  /* 6 */ { kind: 'assign', file, line: 101, column: 5, text: 'kept := None', field: 'kept' },
+  /* 7 */ { kind: 'assign', file, line: 102, column: 5, text: 'out := false', field: 'out' },
 ]
 
 const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
@@ -605,7 +605,7 @@ const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
   draft: (before, write) => produce<KeeperState, Open<KeeperState>>(before, write),
 }
 
-/** spec/groups/models/view-filter.mu:87 */
+/** spec/groups/models/view-filter.mu:84 */
 export const Keeper: Machine<KeeperConfig, KeeperState, {
   hears: Gone | Published | Back | Reset,
   emits: Returns | Restarted,
@@ -614,7 +614,7 @@ export const Keeper: Machine<KeeperConfig, KeeperState, {
   kind: 'machine',
   name: 'Keeper',
   module: 'groups/models/view-filter',
-  hash: 'a5c6255958871e5d9e3efa12472d7a8a7bf41bca400a85aed4ddd99db29520e2',
+  hash: 'b1d2a9ef164c98a87c07ab8a1f5e4b5e709fc1161a5c60fa9e4937c42b883eec',
   config: settingsOfKeeper.fields,
   phases: [],
   state: rulesOfKeeper.state,
@@ -667,7 +667,7 @@ function reactOfSurvivor(name: string): Reaction<SurvivorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:115 */
+/** spec/groups/models/view-filter.mu:112 */
 function onStart(x: SurvivorWork): void {
   const { state } = x
   const view = state.kept
@@ -678,17 +678,17 @@ function onStart(x: SurvivorWork): void {
   }
 }
 
-/** spec/groups/models/view-filter.mu:121 */
+/** spec/groups/models/view-filter.mu:118 */
 function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   const { state } = x
-  if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // it keeps what it has
+  if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // no view was installed
   if (event.kind === 'Installs') {
     const { view } = event
     state.kept = x.wrote(1, view.id)
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:125 */
+/** spec/groups/models/view-filter.mu:122 */
 function onResetOfSurvivor(x: SurvivorWork): void {
   const { state } = x
   state.kept = x.wrote(2, null)
@@ -702,9 +702,9 @@ const settingsOfSurvivor: Settings<SurvivorConfig> = {
 }
 
 const sitesOfSurvivor: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 122, column: 10, text: 'event is Installs(view)', reason: 'it keeps what it has' },
-  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 2 */ { kind: 'assign', file, line: 126, column: 5, text: 'kept := None', field: 'kept' },
+  /* 0 */ { kind: 'when', file, line: 119, column: 10, text: 'event is Installs(view)', reason: 'no view was installed' },
+  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 2 */ { kind: 'assign', file, line: 123, column: 5, text: 'kept := None', field: 'kept' },
 ]
 
 const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
@@ -717,8 +717,8 @@ const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
 }
 
 /**
- * One that outlives its node: when that is up again, it comes with what it has.
- * (spec/groups/models/view-filter.mu:111)
+ * A process that survives a crash of its node, and rejoins with its state when the node restarts.
+ * (spec/groups/models/view-filter.mu:108)
  */
 export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   hears: Published | Reset,
@@ -728,7 +728,7 @@ export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   kind: 'machine',
   name: 'Survivor',
   module: 'groups/models/view-filter',
-  hash: '91fcc01fd1f4d30cc5668f259e9bd19c0b78c14131f578b7039e13779d0a0255',
+  hash: '84009d6f2539a7272b245c8086660599a228e7cc1986def2ac097105cd2fc11f',
   config: settingsOfSurvivor.fields,
   phases: [],
   state: rulesOfSurvivor.state,
@@ -809,7 +809,7 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .with('Cast', () => onlyFor(
       'message',
       ['App'],
-      'of the exchange',
+      'the message belongs to the exchange',
       (x, { body, at }) => onCastOfSynchrony(x, body as Cast, at),
     ))
     .with('Received', () => (x, { body, at }) => onReceived(x, body as Received, at))
@@ -819,7 +819,7 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:164 */
+/** spec/groups/models/view-filter.mu:159 */
 function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
   const { state } = x
   state.along = x.wrote(
@@ -832,7 +832,7 @@ function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): vo
   )
 }
 
-/** spec/groups/models/view-filter.mu:166 */
+/** spec/groups/models/view-filter.mu:161 */
 function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: NodeId): void {
   const { state } = x
   if (event.kind === 'Nodes') {
@@ -850,7 +850,7 @@ function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: No
     const { view: winner } = event
     state.open = x.wrote(28, without(state.open, setOf<NodeId>([node])))
     if (x.asked(29, has(keysOf(state.last), node))) {
-      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '177:51').members, node, '177:51') })
+      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '172:51').members, node, '172:51') })
       state.evicted = x.wrote(30, put(state.evicted, key, winner.id))
     }
   } else {
@@ -859,17 +859,17 @@ function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: No
   }
 }
 
-/** spec/groups/models/view-filter.mu:230 */
+/** spec/groups/models/view-filter.mu:225 */
 function onCastOfSynchrony(x: SynchronyWork, { message }: Cast, node: NodeId): void {
   const { state } = x
   if (message.kind === 'App') {
     x.assert(31, 'saysWhenOpen', has(state.open, node))
   } else {
-    x.ignore('of the exchange')
+    x.ignore('the message belongs to the exchange')
   }
 }
 
-/** spec/groups/models/view-filter.mu:240 */
+/** spec/groups/models/view-filter.mu:235 */
 function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Received, node: NodeId): void {
   const { state } = x
   x.assert(32, 'receivesWhenOpen', has(state.open, node))
@@ -884,19 +884,22 @@ function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Receiv
   )
 }
 
-/** spec/groups/models/view-filter.mu:251 */
+/** spec/groups/models/view-filter.mu:246 */
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(35, without(state.quorate, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/groups/models/view-filter.mu:255 */
+/** spec/groups/models/view-filter.mu:250 */
 function onRestarted(x: SynchronyWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** What it comes with is that view, and nobody else's way from there. (spec/groups/models/view-filter.mu:257) */
+/**
+ * A process that rejoins has the state of that view, and only itself as company.
+ * (spec/groups/models/view-filter.mu:252)
+ */
 function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(
@@ -917,7 +920,7 @@ function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): vo
   state.received = x.wrote(38, put(state.received, node, List.of<Message>()))
 }
 
-/** spec/groups/models/view-filter.mu:184 */
+/** spec/groups/models/view-filter.mu:179 */
 function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(0, 'oneView', same(get(state.views, view.id) ?? view, view))
@@ -929,7 +932,7 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
     'joinedClean',
     view.joined.items.every(
       n => given(
-        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '193:55') })),
+        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '188:55') })),
         it => it === null ? true : same(it, view.id) || isLater(it, view.id),
       )
     ),
@@ -948,7 +951,7 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   if (x.asked(6, !has(view.joined, node))) {
     goOn(x, node, view)
   }
-  const me = Member$({ node, incarnation: valueAt(view.members, node, '206:46') })
+  const me = Member$({ node, incarnation: valueAt(view.members, node, '201:46') })
   state.dirty = x.wrote(7, put(state.dirty, me, get(state.dirty, me) ?? view.id))
   state.last = x.wrote(8, put(state.last, node, view))
   state.along = x.wrote(9, put(state.along, node, keysOf(view.members)))
@@ -956,14 +959,14 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   state.open = x.wrote(11, union(state.open, setOf<NodeId>([node])))
 }
 
-/** spec/groups/models/view-filter.mu:214 */
+/** spec/groups/models/view-filter.mu:209 */
 function goOn(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(12, 'comesFromOne', has(keysOf(state.last), node))
-  if (!x.asked(13, has(keysOf(state.last), node))) return // it has not been anywhere
-  const old = valueAt(state.last, node, '217:15').id
+  if (!x.asked(13, has(keysOf(state.last), node))) return // the node has no previous view
+  const old = valueAt(state.last, node, '212:15').id
   x.assert(14, 'rises', isLater(view.id, old))
-  const origin = Origin$({ view: old, along: valueAt(state.along, node, '221:43') })
+  const origin = Origin$({ view: old, along: valueAt(state.along, node, '216:43') })
   x.assert(15, 'oneOrigin', same(get(state.origins, view.id) ?? origin, origin))
   const key = view.id
   state.origins = x.wrote(16, put(state.origins, key, origin))
@@ -971,12 +974,12 @@ function goOn(x: SynchronyWork, node: NodeId, view: View): void {
   x.assert(
     17,
     'sameMessages',
-    same(get(state.closed, step) ?? valueAt(state.received, node, '226:47'), valueAt(state.received, node, '226:65')),
+    same(get(state.closed, step) ?? valueAt(state.received, node, '221:47'), valueAt(state.received, node, '221:65')),
   )
-  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '227:21')))
+  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '222:21')))
 }
 
-/** spec/groups/models/view-filter.mu:263 */
+/** spec/groups/models/view-filter.mu:258 */
 function forget(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.open = x.wrote(19, without(state.open, setOf<NodeId>([node])))
@@ -992,45 +995,45 @@ const settingsOfSynchrony: Settings<SynchronyConfig> = {
 }
 
 const sitesOfSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 186, column: 21, text: 'get(views, view.id) ?? view == view' },
-  /* 1 */ { kind: 'assign', file, line: 187, column: 5, text: 'views[view.id] := view', field: 'views' },
-  /* 2 */ { kind: 'assert', file, line: 189, column: 21, text: 'node in quorate' },
-  /* 3 */ { kind: 'assert', file, line: 192, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
-  /* 4 */ { kind: 'assert', file, line: 198, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
-  /* 5 */ { kind: 'assert', file, line: 204, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
-  /* 6 */ { kind: 'if', file, line: 205, column: 8, text: 'node not in view.joined' },
-  /* 7 */ { kind: 'assign', file, line: 207, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
-  /* 8 */ { kind: 'assign', file, line: 208, column: 5, text: 'last[node] := view', field: 'last' },
-  /* 9 */ { kind: 'assign', file, line: 209, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
-  /* 10 */ { kind: 'assign', file, line: 210, column: 5, text: 'received[node] := []', field: 'received' },
-  /* 11 */ { kind: 'assign', file, line: 211, column: 5, text: 'open := open + { node }', field: 'open' },
-  /* 12 */ { kind: 'assert', file, line: 215, column: 26, text: 'node in keys(last)' },
-  /* 13 */ { kind: 'when', file, line: 216, column: 10, text: 'node in keys(last)', reason: 'it has not been anywhere' },
-  /* 14 */ { kind: 'assert', file, line: 219, column: 19, text: 'isLater(view.id, old)' },
-  /* 15 */ { kind: 'assert', file, line: 222, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
-  /* 16 */ { kind: 'assign', file, line: 223, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
-  /* 17 */ { kind: 'assert', file, line: 226, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
-  /* 18 */ { kind: 'assign', file, line: 227, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
-  /* 19 */ { kind: 'assign', file, line: 264, column: 5, text: 'open := open - { node }', field: 'open' },
-  /* 20 */ { kind: 'assign', file, line: 265, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 266, column: 5, text: 'along := along - { node }', field: 'along' },
-  /* 22 */ { kind: 'assign', file, line: 267, column: 5, text: 'received := received - { node }', field: 'received' },
-  /* 23 */ { kind: 'assign', file, line: 164, column: 35, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
-  /* 24 */ { kind: 'assign', file, line: 169, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 25 */ { kind: 'assign', file, line: 170, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 26 */ { kind: 'assign', file, line: 172, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 27 */ { kind: 'assign', file, line: 173, column: 20, text: 'open := open - { node }', field: 'open' },
-  /* 28 */ { kind: 'assign', file, line: 175, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 29 */ { kind: 'if', file, line: 176, column: 12, text: 'node in keys(last)' },
-  /* 30 */ { kind: 'assign', file, line: 177, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
-  /* 31 */ { kind: 'assert', file, line: 234, column: 30, text: 'node in open' },
-  /* 32 */ { kind: 'assert', file, line: 242, column: 30, text: 'node in open' },
-  /* 33 */ { kind: 'assert', file, line: 244, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
-  /* 34 */ { kind: 'assign', file, line: 248, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
-  /* 35 */ { kind: 'assign', file, line: 252, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 36 */ { kind: 'assign', file, line: 258, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
-  /* 37 */ { kind: 'assign', file, line: 259, column: 5, text: 'along[node] := { node }', field: 'along' },
-  /* 38 */ { kind: 'assign', file, line: 260, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 0 */ { kind: 'assert', file, line: 181, column: 21, text: 'get(views, view.id) ?? view == view' },
+  /* 1 */ { kind: 'assign', file, line: 182, column: 5, text: 'views[view.id] := view', field: 'views' },
+  /* 2 */ { kind: 'assert', file, line: 184, column: 21, text: 'node in quorate' },
+  /* 3 */ { kind: 'assert', file, line: 187, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
+  /* 4 */ { kind: 'assert', file, line: 193, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
+  /* 5 */ { kind: 'assert', file, line: 199, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
+  /* 6 */ { kind: 'if', file, line: 200, column: 8, text: 'node not in view.joined' },
+  /* 7 */ { kind: 'assign', file, line: 202, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
+  /* 8 */ { kind: 'assign', file, line: 203, column: 5, text: 'last[node] := view', field: 'last' },
+  /* 9 */ { kind: 'assign', file, line: 204, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
+  /* 10 */ { kind: 'assign', file, line: 205, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 11 */ { kind: 'assign', file, line: 206, column: 5, text: 'open := open + { node }', field: 'open' },
+  /* 12 */ { kind: 'assert', file, line: 210, column: 26, text: 'node in keys(last)' },
+  /* 13 */ { kind: 'when', file, line: 211, column: 10, text: 'node in keys(last)', reason: 'the node has no previous view' },
+  /* 14 */ { kind: 'assert', file, line: 214, column: 19, text: 'isLater(view.id, old)' },
+  /* 15 */ { kind: 'assert', file, line: 217, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
+  /* 16 */ { kind: 'assign', file, line: 218, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
+  /* 17 */ { kind: 'assert', file, line: 221, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
+  /* 18 */ { kind: 'assign', file, line: 222, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
+  /* 19 */ { kind: 'assign', file, line: 259, column: 5, text: 'open := open - { node }', field: 'open' },
+  /* 20 */ { kind: 'assign', file, line: 260, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 21 */ { kind: 'assign', file, line: 261, column: 5, text: 'along := along - { node }', field: 'along' },
+  /* 22 */ { kind: 'assign', file, line: 262, column: 5, text: 'received := received - { node }', field: 'received' },
+  /* 23 */ { kind: 'assign', file, line: 159, column: 35, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
+  /* 24 */ { kind: 'assign', file, line: 164, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 25 */ { kind: 'assign', file, line: 165, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 26 */ { kind: 'assign', file, line: 167, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 27 */ { kind: 'assign', file, line: 168, column: 20, text: 'open := open - { node }', field: 'open' },
+  /* 28 */ { kind: 'assign', file, line: 170, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 29 */ { kind: 'if', file, line: 171, column: 12, text: 'node in keys(last)' },
+  /* 30 */ { kind: 'assign', file, line: 172, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
+  /* 31 */ { kind: 'assert', file, line: 229, column: 30, text: 'node in open' },
+  /* 32 */ { kind: 'assert', file, line: 237, column: 30, text: 'node in open' },
+  /* 33 */ { kind: 'assert', file, line: 239, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
+  /* 34 */ { kind: 'assign', file, line: 243, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
+  /* 35 */ { kind: 'assign', file, line: 247, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 36 */ { kind: 'assign', file, line: 253, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
+  /* 37 */ { kind: 'assign', file, line: 254, column: 5, text: 'along[node] := { node }', field: 'along' },
+  /* 38 */ { kind: 'assign', file, line: 255, column: 5, text: 'received[node] := []', field: 'received' },
 ]
 
 const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
@@ -1059,12 +1062,15 @@ const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
   draft: (before, write) => produce<SynchronyState, Open<SynchronyState>>(before, write),
 }
 
-/** VS1 to VS4, and VS6 as far as it is about receiving. (spec/groups/models/view-filter.mu:149) */
+/**
+ * Checks VS1 to VS4, and the parts of VS5 and VS6 that concern quorum, overlap and open views.
+ * (spec/groups/models/view-filter.mu:144)
+ */
 export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
   kind: 'monitor',
   name: 'Synchrony',
   module: 'groups/models/view-filter',
-  hash: '48a5f3fdd1fe3b3e8db5e22c4607357d9047792ba5002c1aaba00f198df96c36',
+  hash: '88eb3662b04bd7be3e89e68a717add06889f6bdf3cb8286a167d90d1cef7e77f',
   config: settingsOfSynchrony.fields,
   phases: [],
   state: rulesOfSynchrony.state,
@@ -1094,7 +1100,9 @@ export interface LineagesConfig {}
 export interface LineagesState {
   readonly top: ViewId | null
   readonly last: SortedMap<NodeId, ViewId>
-  /** The exchange of the last installation, and those that evicted somebody and installed nothing. */
+  /**
+   * The exchange of the last installation. `fruitless` holds the exchanges that evicted a process and installed no view.
+   */
   readonly installedIn: Stamp | null
   readonly fruitless: SortedSet<Stamp>
   readonly armed: SortedSet<Named>
@@ -1139,7 +1147,7 @@ function reactOfLineages(name: string): Reaction<LineagesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:280 */
+/** spec/groups/models/view-filter.mu:275 */
 function onPublishedOfLineages(x: LineagesWork, { position, event }: Published, node: NodeId): void {
   const { state } = x
   matched: {
@@ -1180,14 +1188,14 @@ const settingsOfLineages: Settings<LineagesConfig> = {
 }
 
 const sitesOfLineages: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 283, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
-  /* 1 */ { kind: 'assert', file, line: 288, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
-  /* 2 */ { kind: 'assign', file, line: 289, column: 9, text: 'top := Some(view.id)', field: 'top' },
-  /* 3 */ { kind: 'assign', file, line: 290, column: 9, text: 'last[node] := view.id', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 291, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
-  /* 5 */ { kind: 'assign', file, line: 292, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
-  /* 6 */ { kind: 'where', file, line: 294, column: 26, text: 'installedIn != Some(position.at)' },
-  /* 7 */ { kind: 'assign', file, line: 294, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
+  /* 0 */ { kind: 'assert', file, line: 278, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
+  /* 1 */ { kind: 'assert', file, line: 283, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
+  /* 2 */ { kind: 'assign', file, line: 284, column: 9, text: 'top := Some(view.id)', field: 'top' },
+  /* 3 */ { kind: 'assign', file, line: 285, column: 9, text: 'last[node] := view.id', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 286, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
+  /* 5 */ { kind: 'assign', file, line: 287, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
+  /* 6 */ { kind: 'where', file, line: 289, column: 26, text: 'installedIn != Some(position.at)' },
+  /* 7 */ { kind: 'assign', file, line: 289, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
 ]
 
 const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
@@ -1203,8 +1211,8 @@ const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
 }
 
 /**
- * VS5: one lineage goes on at a time, and never from a view that is not the last. Only where no node lags behind another.
- * (spec/groups/models/view-filter.mu:272)
+ * VS5: one lineage continues at a time, always from its latest view. This holds only in models where no node lags behind.
+ * (spec/groups/models/view-filter.mu:267)
  */
 export const Lineages: Machine<LineagesConfig, LineagesState> = {
   kind: 'monitor',
@@ -1262,7 +1270,7 @@ function reactOfStampOrder(name: string): Reaction<StampOrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:305 */
+/** spec/groups/models/view-filter.mu:300 */
 function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -1274,7 +1282,7 @@ function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, nod
         it === null
           ? true
           : same(it.at, position.at)
-              ? position.position === int(it.position + 1, '309:58')
+              ? position.position === int(it.position + 1, '304:58')
               : position.position === 1 && follows(position.at, it.at),
     ),
   )
@@ -1288,8 +1296,8 @@ const settingsOfStampOrder: Settings<StampOrderConfig> = {
 }
 
 const sitesOfStampOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 306, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
-  /* 1 */ { kind: 'assign', file, line: 312, column: 5, text: 'last[node] := position', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 301, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
+  /* 1 */ { kind: 'assign', file, line: 307, column: 5, text: 'last[node] := position', field: 'last' },
 ]
 
 const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
@@ -1302,8 +1310,8 @@ const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
 }
 
 /**
- * VS7, VS8: all that a process hears of membership is in one order, from whatever source it comes.
- * (spec/groups/models/view-filter.mu:301)
+ * VS7, VS8: a process receives all membership events in one order, from every source.
+ * (spec/groups/models/view-filter.mu:296)
  */
 export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
   kind: 'monitor',
@@ -1364,7 +1372,7 @@ function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:324 */
+/** spec/groups/models/view-filter.mu:319 */
 function onJudged(x: SameVerdictWork, { at: at2, foreign }: Judged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, !same(state.stamp, at2))) {
@@ -1388,11 +1396,11 @@ const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
 }
 
 const sitesOfSameVerdict: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 325, column: 8, text: 'stamp != Some(at)' },
-  /* 1 */ { kind: 'assign', file, line: 325, column: 28, text: 'judged := {}', field: 'judged' },
-  /* 2 */ { kind: 'assign', file, line: 326, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
-  /* 3 */ { kind: 'assign', file, line: 327, column: 5, text: 'judged[node] := foreign', field: 'judged' },
-  /* 4 */ { kind: 'assert', file, line: 328, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
+  /* 0 */ { kind: 'if', file, line: 320, column: 8, text: 'stamp != Some(at)' },
+  /* 1 */ { kind: 'assign', file, line: 320, column: 28, text: 'judged := {}', field: 'judged' },
+  /* 2 */ { kind: 'assign', file, line: 321, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
+  /* 3 */ { kind: 'assign', file, line: 322, column: 5, text: 'judged[node] := foreign', field: 'judged' },
+  /* 4 */ { kind: 'assert', file, line: 323, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
 ]
 
 const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
@@ -1409,7 +1417,7 @@ const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   draft: (before, write) => produce<SameVerdictState, Open<SameVerdictState>>(before, write),
 }
 
-/** VS9: who takes another for foreign is taken for foreign. (spec/groups/models/view-filter.mu:319) */
+/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/models/view-filter.mu:314) */
 export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   kind: 'monitor',
   name: 'SameVerdict',
@@ -1469,7 +1477,7 @@ function reactOfOutstanding(name: string): Reaction<OutstandingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:337 */
+/** spec/groups/models/view-filter.mu:332 */
 function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(
@@ -1478,21 +1486,21 @@ function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): 
   )
 }
 
-/** spec/groups/models/view-filter.mu:338 */
+/** spec/groups/models/view-filter.mu:333 */
 function onReceivedOfOutstanding(x: OutstandingWork, { from: from2, body: body2 }: Received, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, from2 === node)) return x.refuse(1)
   x.assert(2, 'inTurn', first(get(state.outstanding, node) ?? List.of<string>()) === body2)
-  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '341:31'), 1)))
+  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '336:31'), 1)))
 }
 
-/** spec/groups/models/view-filter.mu:343 */
+/** spec/groups/models/view-filter.mu:338 */
 function onDropped(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(4, dropKeys(state.outstanding, setOf<NodeId>([node])))
 }
 
-/** spec/groups/models/view-filter.mu:344 */
+/** spec/groups/models/view-filter.mu:339 */
 function onCrashOfOutstanding(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(5, dropKeys(state.outstanding, setOf<NodeId>([node])))
@@ -1505,12 +1513,12 @@ const settingsOfOutstanding: Settings<OutstandingConfig> = {
 }
 
 const sitesOfOutstanding: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 337, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
-  /* 1 */ { kind: 'when', file, line: 339, column: 10, text: 'from == node' },
-  /* 2 */ { kind: 'assert', file, line: 340, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
-  /* 3 */ { kind: 'assign', file, line: 341, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 343, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
-  /* 5 */ { kind: 'assign', file, line: 344, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 0 */ { kind: 'assign', file, line: 332, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
+  /* 1 */ { kind: 'when', file, line: 334, column: 10, text: 'from == node' },
+  /* 2 */ { kind: 'assert', file, line: 335, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
+  /* 3 */ { kind: 'assign', file, line: 336, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 338, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 5 */ { kind: 'assign', file, line: 339, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
 ]
 
 const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
@@ -1526,7 +1534,10 @@ const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
   draft: (before, write) => produce<OutstandingState, Open<OutstandingState>>(before, write),
 }
 
-/** VS6: what was sent is received, still kept, or reported as lost. (spec/groups/models/view-filter.mu:333) */
+/**
+ * VS6: each message that a process sends is delivered, still pending, or reported as dropped.
+ * (spec/groups/models/view-filter.mu:328)
+ */
 export const Outstanding: Machine<OutstandingConfig, OutstandingState> = {
   kind: 'monitor',
   name: 'Outstanding',
@@ -1581,23 +1592,23 @@ function reactOfPowerSwitch(name: string): Reaction<PowerSwitchWork> {
     .with('Published', () => onlyFor(
       'event',
       ['Evicts'],
-      'the process goes on',
+      'the process is not evicted',
       (x, { body }) => onPublishedOfPowerSwitch(x, body as Published),
     ))
     .with('power', () => x => onPower(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:511 */
+/** spec/groups/models/view-filter.mu:506 */
 function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): void {
   if (event.kind === 'Evicts') {
     x.arm(power, 1000)
   } else {
-    x.ignore('the process goes on')
+    x.ignore('the process is not evicted')
   }
 }
 
-/** spec/groups/models/view-filter.mu:517 */
+/** spec/groups/models/view-filter.mu:512 */
 function onPower(x: PowerSwitchWork): void {
   x.emit(Restarted$({ kind: 'Restarted' }))
 }
@@ -1617,7 +1628,7 @@ const rulesOfPowerSwitch: Rules<PowerSwitchConfig, PowerSwitchState> = {
   draft: (before, write) => produce<PowerSwitchState, Open<PowerSwitchState>>(before, write),
 }
 
-/** Starts anew whoever is evicted: the power switch. (spec/groups/models/view-filter.mu:509) */
+/** Restarts an evicted process, as a power switch would. (spec/groups/models/view-filter.mu:504) */
 export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   hears: Published,
   emits: Restarted,
@@ -1626,7 +1637,7 @@ export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   kind: 'machine',
   name: 'PowerSwitch',
   module: 'groups/models/view-filter',
-  hash: 'ad504f1afcb5274832dd5d184235344e67afd7ed90e35610f72998f47dbc04ea',
+  hash: '0fe09776c36e51527b014ab38bc4c705da5a9c6466ccc3c67008338a9d979faf',
   config: settingsOfPowerSwitch.fields,
   phases: [],
   state: rulesOfPowerSwitch.state,

@@ -32,13 +32,13 @@ import {
 import { type ViewId, ViewIdShape } from '../../totem/types.ts'
 
 /**
- * A group with views on whole nodes, but for the ring below: the filter over the synchronisation of services, with votequorum's
- * verdict, and a client whose process comes and goes. The ring is that of groups/models/cpg.
+ * A group with views on nodes that run `Sync`, votequorum and the filter, with a client that joins and leaves. The sequencer of
+ * groups/models/cpg replaces the ring.
  */
 
 const file = 'spec/groups/models/views.mu'
 
-/** Choices of the world: the client asks for this. (spec/groups/models/views.mu:13) */
+/** Inputs from the environment, one for each request of the client. (spec/groups/models/views.mu:13) */
 export type Come = Rec & { readonly kind: 'Come' }
 
 /** spec/groups/models/views.mu:14 */
@@ -164,7 +164,10 @@ const rules: Rules<AttendantConfig, AttendantState> = {
   draft: (before, write) => produce<AttendantState, Open<AttendantState>>(before, write),
 }
 
-/** A client that comes clean, and after it left with what it has. (spec/groups/models/views.mu:20) */
+/**
+ * A client that joins without state, and may rejoin with its state after a leave.
+ * (spec/groups/models/views.mu:20)
+ */
 export const Attendant: Machine<AttendantConfig, AttendantState, {
   hears: Come | Resume | Depart | HangUp | Speak | ViewEvent,
   emits: ViewJoin | ViewLeave | ViewFinalize | ViewSend,

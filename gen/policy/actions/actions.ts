@@ -31,7 +31,7 @@ import { lost, mayFence, reachable } from '../../policy/unpack/remotes.ts'
 const file = 'spec/policy/actions/actions.mu'
 const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
-/** The updated working set, and the action that was found or created. (spec/policy/actions/actions.mu:16) */
+/** The updated scheduler state, and the action that was found or created. (spec/policy/actions/actions.mu:16) */
 export type Made = Rec & { readonly work: Work_; readonly action: number }
 
 /** The resource and task at one end of an ordering. (spec/policy/actions/actions.mu:236) */
@@ -96,8 +96,8 @@ export const plainKeys: SortedMap<Task, Key> = mapOf<Task, Key>(
 )
 
 /** spec/policy/actions/actions.mu:12 */
-export function fits(action: Action, key: Key, host: number | null): boolean {
-  return action.key.task === key.task && (host === null || action.host === host) && same(action.key, key)
+export function fits(action: Action, key: Key, node: number | null): boolean {
+  return action.key.task === key.task && (node === null || action.host === node) && same(action.key, key)
 }
 
 /** The key of a task that does not recur. (spec/policy/actions/actions.mu:19) */
@@ -111,24 +111,24 @@ export function recurring(interval: number): Key {
 }
 
 /**
- * The actions of a resource with this key, oldest first. A `host` of None matches any node.
+ * The actions of a resource with this key, oldest first. A `node` of None matches any node.
  * (spec/policy/actions/actions.mu:23)
  */
-export function those(work: Work_, r: number, key: Key, host: number | null): List<number> {
+export function those(work: Work_, r: number, key: Key, node: number | null): List<number> {
   return new List<number>(
-    itemAt(work.acts, r, '24:15').items.filter(a => fits(itemAt(work.actions, a, '24:39'), key, host)),
+    itemAt(work.acts, r, '24:15').items.filter(a => fits(itemAt(work.actions, a, '24:39'), key, node)),
   )
 }
 
 /**
- * The newest action of a resource with this task. A `host` of None matches any node.
+ * The newest action of a resource with this task. A `node` of None matches any node.
  * (spec/policy/actions/actions.mu:27)
  */
-export function latest(work: Work_, r: number, task: Task, host: number | null): number | null {
+export function latest(work: Work_, r: number, task: Task, node: number | null): number | null {
   const all = itemAt(work.acts, r, '28:13')
   let at2: number = size(all) - 1
   const limit = size(all)
-  for (let turn = 0; at2 >= 0 && !does(itemAt(work.actions, itemAt(all, at2, '30:43'), '30:30'), task, host); turn++) {
+  for (let turn = 0; at2 >= 0 && !does(itemAt(work.actions, itemAt(all, at2, '30:43'), '30:30'), task, node); turn++) {
     round(turn, limit, '30:3')
     at2 = int(at2 - 1, '30:89')
   }
@@ -136,8 +136,8 @@ export function latest(work: Work_, r: number, task: Task, host: number | null):
 }
 
 /** spec/policy/actions/actions.mu:34 */
-export function does(action: Action, task: Task, host: number | null): boolean {
-  return action.task === task && (host === null || action.host === host)
+export function does(action: Action, task: Task, node: number | null): boolean {
+  return action.task === task && (node === null || action.host === node)
 }
 
 /**
@@ -145,19 +145,19 @@ export function does(action: Action, task: Task, host: number | null): boolean {
  * `optional`, except that non-recurring actions of an unmanaged resource are optional.
  * (spec/policy/actions/actions.mu:38)
  */
-export function act(given2: Work_, r: number, key: Key, host: number | null, optional: boolean): Made {
+export function act(given2: Work_, r: number, key: Key, node: number | null, optional: boolean): Made {
   const same2 = new List<number>(
     itemAt(given2.acts, r, '41:14').items.filter(
-      a => fits(itemAt(given2.actions, a, '42:16'), key, itemAt(given2.actions, a, '42:42').host === null ? null : host)
+      a => fits(itemAt(given2.actions, a, '42:16'), key, itemAt(given2.actions, a, '42:42').host === null ? null : node)
     ),
   )
   let work: Work_ = given2
   let a2: number = first(same2) ?? size(given2.actions)
   if (a2 === size(given2.actions)) {
-    work = withAction(work, r, key, host, optional)
-  } else if (host !== null) {
+    work = withAction(work, r, key, node, optional)
+  } else if (node !== null) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '49:5'), { host }), '49:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '49:5'), { host: node }), '49:5'),
     })
   }
   const resource = itemAt(work.resources, r, '51:18')
@@ -175,13 +175,13 @@ export function act(given2: Work_, r: number, key: Key, host: number | null, opt
 }
 
 /** Appends a new action, without looking for an existing one. (spec/policy/actions/actions.mu:62) */
-export function withAction(given2: Work_, r: number | null, key: Key, host: number | null, optional: boolean): Work_ {
+export function withAction(given2: Work_, r: number | null, key: Key, node: number | null, optional: boolean): Work_ {
   const a = size(given2.actions)
   const action = Action$({
     resource: r,
     key,
     task: key.task,
-    host,
+    host: node,
     needs: r !== null && (key.task === 'Start' || key.task === 'Promote')
       ? itemAt(given2.resources, r, '70:69').needs
       : 'Nothing',
@@ -206,7 +206,7 @@ export function withAction(given2: Work_, r: number | null, key: Key, host: numb
   if (r !== null) {
     work = alter(work, { acts: replaceAt(work.acts, r, append(itemAt(work.acts, r, '92:47'), a), '92:20') })
   } else {
-    const key2 = Event$({ host, key })
+    const key2 = Event$({ host: node, key })
     work = alter(work, { events: put(work.events, key2, a) })
   }
   return work
@@ -229,15 +229,15 @@ export function possible(work: Work_, a: number): Work_ {
       actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '105:13'), { runnable: false }), '105:13'),
     })
   } else {
-    const host = itemAt(work2.hosts, h, '107:18')
-    if (!reachable(host)) {
+    const node = itemAt(work2.hosts, h, '107:18')
+    if (!reachable(node)) {
       work2 = alter(work2, {
         actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '109:9'), { runnable: false }), '109:9'),
       })
-      if (action.task === 'Stop' && itemAt(work2.resources, r, '110:36').managed && !host.unclean) {
+      if (action.task === 'Stop' && itemAt(work2.resources, r, '110:36').managed && !node.unclean) {
         work2 = lost(work2, h, Unstoppable$({ kind: 'Unstoppable' }))
       }
-    } else if (host.pending) {
+    } else if (node.pending) {
       work2 = alter(work2, {
         actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '114:9'), { runnable: false }), '114:9'),
       })
@@ -247,7 +247,7 @@ export function possible(work: Work_, a: number): Work_ {
           actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '117:36'), { reason: null }), '117:36'),
         })
       }
-      const runnable = host.reach !== 'Guest' || mayFence(work2, h)
+      const runnable = node.reach !== 'Guest' || mayFence(work2, h)
       if (runnable !== action.runnable) {
         work2 = alter(work2, {
           actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '119:42'), { runnable }), '119:42'),
@@ -339,8 +339,8 @@ export function event(given2: Work_, r: number, task: Task, optional: boolean, r
 }
 
 /** spec/policy/actions/actions.mu:159 */
-export function eventOn(work: Work_, key: Key, host: number | null): number | null {
-  return get(work.events, Event$({ host, key }))
+export function eventOn(work: Work_, key: Key, node: number | null): number | null {
+  return get(work.events, Event$({ host: node, key }))
 }
 
 /**
@@ -371,13 +371,13 @@ export function fence(given2: Work_, h: number): Made {
   if (known === null) {
     work = withAction(work, null, plain('Fence'), h, true)
   }
-  const host = itemAt(work.hosts, h, '177:14')
-  const usual = host.reach === 'Guest' ? GuestUnclean$({ kind: 'GuestUnclean' }) : Unclean$({ kind: 'Unclean' })
+  const node = itemAt(work.hosts, h, '177:14')
+  const usual = node.reach === 'Guest' ? GuestUnclean$({ kind: 'GuestUnclean' }) : Unclean$({ kind: 'Unclean' })
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '179:3'), { reason: host.cause ?? usual }),
+      alter(itemAt(work.actions, a, '179:3'), { reason: node.cause ?? usual }),
       '179:3',
     ),
   })
@@ -403,15 +403,15 @@ export function because(made: Made, cause: Cause): Work_ {
  * Adds an ordering relation between two actions, unless they already have one with any of these flags.
  * (spec/policy/actions/actions.mu:194)
  */
-export function tie(given2: Work_, first2: number, next: number, bonds: SortedSet<Bond>): Work_ {
+export function tie(given2: Work_, first2: number, next: number, orderFlags: SortedSet<Bond>): Work_ {
   const fewer = size(itemAt(given2.after, first2, '196:23')) < size(itemAt(given2.before, next, '196:50'))
     ? itemAt(given2.after, first2, '196:75')
     : itemAt(given2.before, next, '196:99')
-  if (size(bonds) === 0 ||
+  if (size(orderFlags) === 0 ||
     fewer.items.some(
       t => itemAt(given2.ties, t, '199:7').next === next &&
         itemAt(given2.ties, t, '199:38').first === first2 &&
-        meets(itemAt(given2.ties, t, '199:71').bonds, bonds)
+        meets(itemAt(given2.ties, t, '199:71').bonds, orderFlags)
     )) {
     return given2
   }
@@ -420,20 +420,26 @@ export function tie(given2: Work_, first2: number, next: number, bonds: SortedSe
   let before2: List<List<number>> = given2.before
   after = replaceAt(after, first2, append(itemAt(after, first2, '205:26'), t2), '205:3')
   before2 = replaceAt(before2, next, append(itemAt(before2, next, '206:26'), t2), '206:3')
-  return alter(given2, { ties: append(given2.ties, Tie$({ first: first2, next, bonds })), after, before: before2 })
+  return alter(given2, {
+    ties: append(given2.ties, Tie$({ first: first2, next, bonds: orderFlags })),
+    after,
+    before: before2,
+  })
 }
 
 /**
  * Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
  * (spec/policy/actions/actions.mu:215)
  */
-export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bond>): Work_ {
+export function order(given2: Work_, first2: End, next: End, orderFlags: SortedSet<Bond>): Work_ {
   return nested(
     () => {
-      if (size(bonds) === 0) {
+      if (size(orderFlags) === 0) {
         return given2
       }
-      const work = alter(given2, { orderings: append(given2.orderings, Ordering$({ first: first2, next, bonds })) })
+      const work = alter(given2, {
+        orderings: append(given2.orderings, Ordering$({ first: first2, next, bonds: orderFlags })),
+      })
       const b = subject(work, next)
       if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '219:32').migratable) {
         return work
@@ -458,14 +464,21 @@ export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bo
 }
 
 /** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions/actions.mu:232) */
-export function orderTasks(work: Work_, r: number, task: Task, s: number, next: Task, bonds: SortedSet<Bond>): Work_ {
+export function orderTasks(
+  work: Work_,
+  r: number,
+  task: Task,
+  s: number,
+  next: Task,
+  orderFlags: SortedSet<Bond>,
+): Work_ {
   return nested(
     () => {
       return order(
         work,
         Any$({ kind: 'Any', resource: r, key: plain(task) }),
         Any$({ kind: 'Any', resource: s, key: plain(next) }),
-        bonds,
+        orderFlags,
       )
     },
     '232:1',
@@ -505,19 +518,19 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
   return nested(
     () => {
       const firstMigrates = itemAt(work.resources, r, '251:23').migratable
-      const startStopBonds = firstMigrates ? Bond$After$Unmigrated : Bond$After
+      const startStopFlags = firstMigrates ? Bond$After$Unmigrated : Bond$After
       if (task === 'Start' && next === 'Start') {
         const both = firstMigrates ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', Bond$After) : work
-        return orderTasks(both, r, 'Start', s, 'MigrateTo', startStopBonds)
+        return orderTasks(both, r, 'Start', s, 'MigrateTo', startStopFlags)
       }
       if (task === 'Promote' && next === 'Start') {
         return orderTasks(work, r, 'Promote', s, 'MigrateTo', Bond$After)
       }
       const partial = itemAt(work.resources, s, '261:17').migration !== null
       if (next === 'Stop' && (task === 'Stop' || task === 'Demote')) {
-        const bonds = task === 'Stop' ? startStopBonds : Bond$After
-        const ahead = orderTasks(work, r, task, s, 'MigrateTo', bonds)
-        return partial ? orderTasks(ahead, r, task, s, 'MigrateFrom', bonds) : ahead
+        const orderFlags = task === 'Stop' ? startStopFlags : Bond$After
+        const ahead = orderTasks(work, r, task, s, 'MigrateTo', orderFlags)
+        return partial ? orderTasks(ahead, r, task, s, 'MigrateFrom', orderFlags) : ahead
       }
       return work
     },

@@ -30,7 +30,7 @@ const { int, itemAt, replaceAt } = partialOps(file)
 export type Match = 'Missing' | 'Equal' | 'Other'
 
 /**
- * The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`open`), which omits private
+ * The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`secure`), which omits private
  * parameters. (spec/policy/actions/changes.mu:18)
  */
 export type Digests = Rec & { readonly all: Match; readonly restart: Match; readonly open: Match }
@@ -174,7 +174,7 @@ export function cleaned(given2: Work_, r: number, h: number): Work_ {
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `adapted`. (spec/policy/actions/changes.mu:95)
+ * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:95)
  */
 export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   const resource = itemAt(given2.resources, r, '96:18')
@@ -279,16 +279,16 @@ export function reloaded(given2: Work_, r: number, h: number): Work_ {
     return act(given2, r, plain('Stop'), h, false).work
   }
   const made = act(given2, r, plain('Reload'), h, false)
-  const bonds = Bond$After$Cancels
+  const orderFlags = Bond$After$Cancels
   return order(
     order(
       because(made, Redefined$({ kind: 'Redefined' })),
       Done$({ kind: 'Done', action: made.action }),
       Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
-      bonds,
+      orderFlags,
     ),
     Done$({ kind: 'Done', action: made.action }),
     Any$({ kind: 'Any', resource: r, key: plain('Demote') }),
-    bonds,
+    orderFlags,
   )
 }

@@ -12,9 +12,9 @@ import type { Action, Task, Work_ } from '../../policy/state.ts'
 import { cloneIn, instancesIn } from '../../policy/unpack/replicas.ts'
 
 /**
- * Schedules the actions of all resources after assignment. Primitives get theirs from moves.mu. Groups, clones and bundles get
- * the pseudo-actions by which Pacemaker orders them as a whole: start, running, stop, stopped, and the same for promote and
- * demote.
+ * Schedules the actions of all resources after assignment. Primitives get theirs from actions/primitives.mu. Groups, clones and
+ * bundles get the pseudo-actions by which Pacemaker orders them as a whole: start, running, stop, stopped, and the same for
+ * promote and demote.
  */
 
 const file = 'spec/policy/actions/collectives.mu'

@@ -45,13 +45,13 @@ export function withFencing(work: Work_): Work_ {
   let dcAction: number | null = null as number | null
   const managed = anyManaged(work2)
   for (const h of indices(work2.hosts).items) {
-    const host = itemAt(work2.hosts, h, '18:16')
+    const node = itemAt(work2.hosts, h, '18:16')
     const isDc = work2.cib.coordinator === h
-    if (host.reach === 'Guest') {
-      if (host.renewed && managed && mayFence(work2, h)) {
+    if (node.reach === 'Guest') {
+      if (node.renewed && managed && mayFence(work2, h)) {
         work2 = withGuest(work2, h)
       }
-    } else if (host.unclean && managed && mayFence(work2, h)) {
+    } else if (node.unclean && managed && mayFence(work2, h)) {
       const made = fence(work2, h)
       work2 = around(made.work, made.action, h)
       work2 = beforeReconnecting(work2, made.action, h)
@@ -83,7 +83,7 @@ export function withFencing(work: Work_): Work_ {
         }
         fencing = append(fencing, made.action)
       }
-    } else if (host.online && host.shutdown && host.reach === 'Member') {
+    } else if (node.online && node.shutdown && node.reach === 'Member') {
       const a = size(work2.actions)
       work2 = behindStops(withAction(work2, null, plain('Shutdown'), h, false), a, h)
       if (isDc) {
@@ -179,8 +179,8 @@ export function withGuest(given2: Work_, h: number): Work_ {
     ),
   })
   if (stop !== null) {
-    const host = itemAt(work.actions, stop, '81:18').host ?? 0
-    const first2 = itemAt(work.actions, stop, '82:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
+    const node = itemAt(work.actions, stop, '81:18').host ?? 0
+    const first2 = itemAt(work.actions, stop, '82:22').pseudo ? fence(work, node) : Made$({ work, action: stop })
     work = tie(first2.work, first2.action, made.action, Bond$Implies$Blocks)
   } else {
     const a = latest(work, itemAt(work.hosts, h, '86:23').connection ?? 0, 'Stop', null)

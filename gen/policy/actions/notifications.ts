@@ -201,12 +201,12 @@ export function does(work: Work_, a: number, task: Task): boolean {
 }
 
 /**
- * Makes the notification pseudo-actions of a clone's `event` required or unrunnable if the event is.
+ * Makes the notification pseudo-actions of a clone's `trigger` required or unrunnable if that action is.
  * (spec/policy/actions/notifications.mu:121)
  */
-export function asEvent(given2: Work_, clone: number, event: Task, about: Task, moment: string): Work_ {
+export function asEvent(given2: Work_, clone: number, trigger: Task, about: Task, moment: string): Work_ {
   let work: Work_ = given2
-  const e = latest(given2, clone, event, null)
+  const e = latest(given2, clone, trigger, null)
   if (e !== null) {
     for (const m of List.of<string>(moment, moment === 'pre' ? 'confirmed-pre' : 'confirmed-post').items) {
       const a = find(given2, clone, notice(about, m))

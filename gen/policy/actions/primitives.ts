@@ -78,7 +78,7 @@ export function withMoves(work: Work_, r: number): Work_ {
   matched: {
     if (m !== null) {
       if (migrates && size(resource.active) === 2 && currentNode === m.source && resource.place === m.target) {
-        // the migration goes on
+        // the partial migration continues
         break matched
       }
     }
@@ -122,8 +122,8 @@ export function withMoves(work: Work_, r: number): Work_ {
       restarts = restarts || !itemAt(work2.actions, made3.action, '66:35').optional
     }
   }
-  const again2 = !moves && resource.failed && !resource.stops && resource.next === promoted
-  work2 = restarted(work2, r, restarts, again2, spared)
+  const promotesAgain = !moves && resource.failed && !resource.stops && resource.next === promoted
+  work2 = restarted(work2, r, restarts, promotesAgain, spared)
   work2 = changed(work2, r)
   work2 = withRecurring(work2, r)
   work2 = migrates ? migrate(work2, r, currentNode ?? 0) : work2
@@ -275,15 +275,15 @@ export function demote(work: Work_, r: number, optional: boolean, spared: number
  * (spec/policy/actions/primitives.mu:175)
  */
 export function promote(given2: Work_, r: number, optional: boolean): Work_ {
-  const place = itemAt(given2.resources, r, '176:15').place
-  const starts = place === null ? List.of<number>() : those(given2, r, plain('Start'), place)
+  const assignedNode = itemAt(given2.resources, r, '176:22').place
+  const starts = assignedNode === null ? List.of<number>() : those(given2, r, plain('Start'), assignedNode)
   if (starts.items.every(a => itemAt(given2.actions, a, '178:26').runnable)) {
-    return act(given2, r, plain('Promote'), place, optional).work
+    return act(given2, r, plain('Promote'), assignedNode, optional).work
   }
   let work: Work_ = given2
-  for (const a2 of those(work, r, plain('Promote'), place).items) {
+  for (const a2 of those(work, r, plain('Promote'), assignedNode).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '182:52'), { runnable: false }), '182:52'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '182:59'), { runnable: false }), '182:59'),
     })
   }
   return work
@@ -294,9 +294,9 @@ export function promote(given2: Work_, r: number, optional: boolean): Work_ {
  * (spec/policy/actions/primitives.mu:187)
  */
 export function migrate(given2: Work_, r: number, from2: number): Work_ {
-  const place = itemAt(given2.resources, r, '188:15').place
+  const assignedNode = itemAt(given2.resources, r, '188:22').place
   const partial = itemAt(given2.resources, r, '189:17').migration !== null
-  const start2 = act(given2, r, plain('Start'), place, true)
+  const start2 = act(given2, r, plain('Start'), assignedNode, true)
   const stop2 = act(start2.work, r, plain('Stop'), from2, true)
   let work: Work_ = stop2.work
   if (!partial) {
@@ -316,7 +316,7 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
       ),
     })
   }
-  const migrateFrom = act(work, r, plain('MigrateFrom'), place, true)
+  const migrateFrom = act(work, r, plain('MigrateFrom'), assignedNode, true)
   work = migrateFrom.work
   const key3 = migrateFrom.action
   work = alter(work, {

@@ -93,14 +93,14 @@ export function settledOn(work: Work_, r: number): SortedSet<number> {
   if (clone.sort !== 'Clone' || clone.unique) {
     return emptySet<number>()
   }
-  let hosts: SortedSet<number> = emptySet<number>()
+  let nodes: SortedSet<number> = emptySet<number>()
   for (const i of clone.members.items) {
     if (itemAt(work.resources, i, '41:8').sort !== 'Primitive') {
       return emptySet<number>()
     }
-    hosts = union(hosts, itemAt(work.resources, i, '42:22').probed)
+    nodes = union(nodes, itemAt(work.resources, i, '42:22').probed)
   }
-  return only(hosts, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
+  return only(nodes, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
 }
 
 /** spec/policy/actions/probes.mu:47 */
@@ -121,10 +121,10 @@ export function knownEverywhere(work: Work_, r: number): boolean {
  * enabled. (spec/policy/actions/probes.mu:55)
  */
 export function spared(work: Work_, h: number): boolean {
-  const host = itemAt(work.hosts, h, '56:14')
-  return !isOnRing(host) &&
-    (host.reach === 'Guest' || work.options.fencing) &&
-    !truth(host.attributes, 'resource-discovery-enabled', true)
+  const node = itemAt(work.hosts, h, '56:14')
+  return !isOnRing(node) &&
+    (node.reach === 'Guest' || work.options.fencing) &&
+    !truth(node.attributes, 'resource-discovery-enabled', true)
 }
 
 /** Schedules the probes of a resource and its members on one node. (spec/policy/actions/probes.mu:64) */
@@ -338,7 +338,7 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
   }
   const top = topOf(work, r)
   const toStart: number = itemAt(work.resources, top, '174:20').sort === 'Clone' ? top : r
-  const bonds = itemAt(work.actions, made.action, '176:8').runnable ||
+  const orderFlags = itemAt(work.actions, made.action, '176:8').runnable ||
     size(itemAt(work.resources, toStart, '176:46').active) !== 0
     ? Bond$After
     : Bond$After$Blocks
@@ -346,7 +346,7 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
     work,
     Done$({ kind: 'Done', action: made.action }),
     Any$({ kind: 'Any', resource: toStart, key: plain('Start') }),
-    bonds,
+    orderFlags,
   )
   if (size(itemAt(work.resources, toStart, '178:6').active) === 0) {
     return work

@@ -123,8 +123,8 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
   }
   const made = act(work, r, recurring(o.interval), h, optional)
   work = made.work
-  const host = itemAt(work.hosts, h, '61:14')
-  if (!itemAt(work.actions, start, '62:10').runnable || !host.online || host.unclean) {
+  const node = itemAt(work.hosts, h, '61:14')
+  if (!itemAt(work.actions, start, '62:10').runnable || !node.online || node.unclean) {
     const key = made.action
     work = alter(work, {
       actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '63:5'), { runnable: false }), '63:5'),

@@ -18,8 +18,8 @@ const file = 'spec/policy/actions/remote-orderings.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
 /**
- * The state of a connection in this transition: it stays up (`Holds`), must be started first (`Comes`), must be recovered first
- * (`Renews`), stops cleanly (`Ends`), or is unrecoverable (`Breaks`).
+ * The state of a connection in this transition: it stays up (`StaysUp`), must be started first (`MustStart`), must be recovered
+ * first (`MustRecover`), stops cleanly (`StopsCleanly`), or is unrecoverable (`Unrecoverable`).
  * (spec/policy/actions/remote-orderings.mu:10)
  */
 export type Contact = 'Holds' | 'Comes' | 'Renews' | 'Ends' | 'Breaks'
@@ -90,19 +90,19 @@ export function cutOff(work: Work_, h: number): boolean {
  * Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
  * (spec/policy/actions/remote-orderings.mu:41)
  */
-export function withContact(given2: Work_): Work_ {
-  if (!given2.hosts.items.some(host => host.connection !== null)) {
-    return given2
+export function withContact(work: Work_): Work_ {
+  let work2: Work_ = work
+  if (!work2.hosts.items.some(node => node.connection !== null)) {
+    return work2
   }
-  let work: Work_ = given2
-  for (const a of reverse(indices(given2.actions)).items) {
-    const action = itemAt(given2.actions, a, '45:18')
+  for (const a of reverse(indices(work2.actions)).items) {
+    const action = itemAt(work2.actions, a, '44:18')
     const r = action.resource
     matched: {
       if (r !== null) {
-        if (action.task === 'ClearFailures' && itemAt(given2.resources, r, '47:54').connects !== null) {
-          work = order(
-            work,
+        if (action.task === 'ClearFailures' && itemAt(work2.resources, r, '46:54').connects !== null) {
+          work2 = order(
+            work2,
             Done$({ kind: 'Done', action: a }),
             Any$({ kind: 'Any', resource: r, key: plain('Start') }),
             Bond$After,
@@ -114,48 +114,49 @@ export function withContact(given2: Work_): Work_ {
         if (!action.pseudo) {
           const h = action.host
           if (h !== null) {
-            const c = itemAt(work.hosts, h, '54:12').connection
+            const c = itemAt(work2.hosts, h, '53:12').connection
             if (c !== null) {
-              work = across(work, a, r, h, c)
+              work2 = across(work2, a, r, h, c)
             } else {}
           } else {}
           break matched
         }
       }
       {
-        // nothing crosses a connection
+        // the action uses no remote connection
         break matched
       }
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
- * (spec/policy/actions/remote-orderings.mu:63)
+ * (spec/policy/actions/remote-orderings.mu:61)
  */
-export function withMaintenance(given2: Work_): Work_ {
-  if (!given2.hosts.items.some(host => host.reach !== 'Member' && host.maintenance !== host.maintained)) {
-    return given2
+export function withMaintenance(work: Work_): Work_ {
+  let work2: Work_ = work
+  if (!work2.hosts.items.some(node => node.reach !== 'Member' && node.maintenance !== node.maintained)) {
+    return work2
   }
-  const a = size(given2.actions)
-  let work: Work_ = withAction(given2, null, plain('Maintained'), null, false)
-  work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '69:3'), { pseudo: true }), '69:3'),
+  const a = size(work2.actions)
+  work2 = withAction(work2, null, plain('Maintained'), null, false)
+  work2 = alter(work2, {
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '67:3'), { pseudo: true }), '67:3'),
   })
-  return work
+  return work2
 }
 
 /**
  * Orders action `a` of resource `r` on the remote or guest node `h`.
- * (spec/policy/actions/remote-orderings.mu:74)
+ * (spec/policy/actions/remote-orderings.mu:71)
  */
 export function across(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
   let work: Work_ = given2
-  if (itemAt(given2.actions, a, '76:6').task === 'Start') {
-    for (const b of itemAt(given2.acts, r, '78:14').items) {
-      if (itemAt(given2.actions, b, '79:10').task === 'Stop' && itemAt(given2.actions, b, '79:44').host !== h) {
+  if (itemAt(given2.actions, a, '73:6').task === 'Start') {
+    for (const b of itemAt(given2.acts, r, '75:14').items) {
+      if (itemAt(given2.actions, b, '76:10').task === 'Stop' && itemAt(given2.actions, b, '76:44').host !== h) {
         work = order(
           work,
           Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
@@ -172,35 +173,35 @@ export function across(given2: Work_, a: number, r: number, h: number, connectio
 
 /**
  * Orders an action after the start of a connection or container. An unrunnable start blocks it.
- * (spec/policy/actions/remote-orderings.mu:91)
+ * (spec/policy/actions/remote-orderings.mu:88)
  */
-export function behind(work: Work_, connection: number, a: number, bonds: SortedSet<Bond>): Work_ {
+export function behind(work: Work_, connection: number, a: number, orderFlags: SortedSet<Bond>): Work_ {
   return order(
     work,
     Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
     Done$({ kind: 'Done', action: a }),
-    union(Bond$OnlyOrder$Blocks, bonds),
+    union(Bond$OnlyOrder$Blocks, orderFlags),
   )
 }
 
-/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:95) */
-export function ahead(work: Work_, a: number, connection: number, bonds: SortedSet<Bond>): Work_ {
+/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:92) */
+export function ahead(work: Work_, a: number, connection: number, orderFlags: SortedSet<Bond>): Work_ {
   return order(
     work,
     Done$({ kind: 'Done', action: a }),
     Any$({ kind: 'Any', resource: connection, key: plain('Stop') }),
-    union(Bond$OnlyOrder, bonds),
+    union(Bond$OnlyOrder, orderFlags),
   )
 }
 
 /**
  * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
- * (spec/policy/actions/remote-orderings.mu:99)
+ * (spec/policy/actions/remote-orderings.mu:96)
  */
 export function onRemote(given2: Work_, a: number, h: number, connection: number): Work_ {
-  const action = itemAt(given2.actions, a, '100:16')
+  const action = itemAt(given2.actions, a, '97:16')
   const state2 = contact(given2, connection, h)
-  const ends = itemAt(given2.resources, connection, '102:14').next === stopped
+  const ends = itemAt(given2.resources, connection, '99:14').next === stopped
   if (action.key.interval > 0) {
     return behind(given2, connection, a, Bond$Implies)
   }
@@ -221,10 +222,10 @@ export function onRemote(given2: Work_, a: number, h: number, connection: number
 
 /**
  * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
- * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:119)
+ * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:116)
  */
 export function onceConnected(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
-  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '120:37').task === 'Monitor'
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '117:37').task === 'Monitor'
     ? lost(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
     : given2
   return current(work, connection) !== null && state2 === 'Ends'
@@ -234,18 +235,18 @@ export function onceConnected(given2: Work_, a: number, h: number, connection: n
 
 /**
  * Orders an action on a guest node relative to its connection and container.
- * (spec/policy/actions/remote-orderings.mu:127)
+ * (spec/policy/actions/remote-orderings.mu:124)
  */
 export function inGuest(given2: Work_, a: number, connection: number, container: number): Work_ {
-  const task = itemAt(given2.actions, a, '128:14').task
-  if (itemAt(given2.actions, a, '129:6').key.interval > 0) {
+  const task = itemAt(given2.actions, a, '125:14').task
+  if (itemAt(given2.actions, a, '126:6').key.interval > 0) {
     return task === 'Monitor' ? behind(given2, connection, a, Bond$Implies) : given2
   }
   if (task === 'Start' || task === 'Promote') {
     return behind(behind(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
   }
   if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
-    return itemAt(given2.resources, container, '137:15').failed
+    return itemAt(given2.resources, container, '134:15').failed
       ? given2
       : ahead(given2, a, connection, emptySet<Bond>())
   }

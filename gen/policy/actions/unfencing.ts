@@ -54,8 +54,8 @@ export function unfence(work: Work_, h: number): Made {
  * (spec/policy/actions/unfencing.mu:30)
  */
 export function unfenced(given2: Work_, h: number, cause: Cause): Work_ {
-  const host = itemAt(given2.hosts, h, '31:14')
-  if (!given2.options.unfencing || !host.online || host.unclean || host.shutdown) {
+  const node = itemAt(given2.hosts, h, '31:14')
+  if (!given2.options.unfencing || !node.online || node.unclean || node.shutdown) {
     return given2
   }
   const made = unfence(given2, h)
@@ -73,7 +73,7 @@ export function unfenced(given2: Work_, h: number, cause: Cause): Work_ {
  * Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
  * (spec/policy/actions/unfencing.mu:42)
  */
-export function afterUnfencing(given2: Work_, r: number, a: number, bond: Bond): Work_ {
+export function afterUnfencing(given2: Work_, r: number, a: number, orderFlag: Bond): Work_ {
   if (!given2.options.unfencing || itemAt(given2.actions, a, '43:37').host === null) {
     return given2
   }
@@ -82,14 +82,14 @@ export function afterUnfencing(given2: Work_, r: number, a: number, bond: Bond):
   }
   const h = itemAt(given2.actions, a, '45:11').host ?? 0
   const made = unfence(given2, h)
-  const work = tie(made.work, made.action, a, setOf<Bond>([bond]))
+  const work = tie(made.work, made.action, a, setOf<Bond>([orderFlag]))
   return word(itemAt(work.hosts, h, '48:18').attributes, '#node-unfenced', '0') === '0'
     ? unfenced(work, h, NeededFor$({ kind: 'NeededFor', action: a }))
     : work
 }
 
 /**
- * Orders a stop before the unfencing of its node, with the flag `Implied`.
+ * Orders a stop before the unfencing of its node, with the flag `ThenImpliesFirst`.
  * (spec/policy/actions/unfencing.mu:52)
  */
 export function beforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {

@@ -23,7 +23,7 @@ import { actor, containers, seat } from '../../policy/unpack/replicas.ts'
 import { colocated, interleaved, perNode } from '../../policy/unpack/resources.ts'
 
 /**
- * Applies a colocation (`Pull`) to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
+ * Applies a colocation to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
  * an assigned instance of a promotable clone, its promotion priority. This implements "Placing Resources Relative to other
  * Resources" in Pacemaker Explained, with roles and `interleave`.
  */
@@ -124,17 +124,17 @@ export function meetOne(given2: Work_, dependent: number, primary: number, c: Pu
 }
 
 /**
- * Updates the dependent's scores for a primary that is assigned to `place`. An optional colocation is skipped if it would leave
- * no allowed node. (spec/policy/assign/apply-colocation.mu:59)
+ * Updates the dependent's scores for a primary that is assigned to `primaryNode`. An optional colocation is skipped if it would
+ * leave no allowed node. (spec/policy/assign/apply-colocation.mu:59)
  */
-export function places(given2: Work_, r: number, place: number | null, c: Pull): Work_ {
-  if (place === null && c.score < 0) {
+export function places(given2: Work_, r: number, primaryNode: number | null, c: Pull): Work_ {
+  if (primaryNode === null && c.score < 0) {
     return given2
   }
   const before2 = itemAt(given2.resources, r, '61:16').scores
   const after = new List<number | null>(
     indices(before2).items.map(
-      h => given(itemAt(before2, h, '63:11'), it => it === null ? null : beside(given2, it, h, place, c))
+      h => given(itemAt(before2, h, '63:11'), it => it === null ? null : beside(given2, it, h, primaryNode, c))
     ),
   )
   if (abs(c.score) < infinity &&
@@ -150,10 +150,11 @@ export function places(given2: Work_, r: number, place: number | null, c: Pull):
  * The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
  * the primary has no node, the score is subtracted everywhere. (spec/policy/assign/apply-colocation.mu:77)
  */
-export function beside(work: Work_, score: number, h: number, place: number | null, c: Pull): number {
-  if (place === null) return plus(negate(c.score), score)
-  return h === place && c.attribute === '#uname' ||
-    c.attribute !== '#uname' && like(itemAt(work.hosts, h, '80:79'), itemAt(work.hosts, place, '80:94'), c.attribute)
+export function beside(work: Work_, score: number, h: number, primaryNode: number | null, c: Pull): number {
+  if (primaryNode === null) return plus(negate(c.score), score)
+  return h === primaryNode && c.attribute === '#uname' ||
+    c.attribute !== '#uname' &&
+      like(itemAt(work.hosts, h, '80:79'), itemAt(work.hosts, primaryNode, '80:94'), c.attribute)
     ? c.score < infinity ? plus(c.score, score) : score
     : c.score >= infinity ? negate(infinity) : score
 }
@@ -219,12 +220,12 @@ export function meetClone(given2: Work_, r: number, clone: number, c: Pull): App
         return Applied$({ work: c.score >= infinity ? put_(given2, r, null, true, true) : given2, delta: 0 })
       }
       if (c.score >= infinity) {
-        const near = setOf<number | null>(
-          itemAt(given2.resources, clone, '122:45').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
+        const primaryNodes = setOf<number | null>(
+          itemAt(given2.resources, clone, '122:53').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
             i2 => placeOf(given2, i2)
           ),
         )
-        return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
+        return Applied$({ work: onlyNear(given2, r, primaryNodes, c), delta: 0 })
       }
       let all: Applied = Applied$({ work: given2, delta: 0 })
       for (const i3 of itemAt(given2.resources, clone, '126:12').members.items) {
@@ -258,21 +259,21 @@ export function meetBundle(given2: Work_, r: number, bundle: number, c: Pull): A
         }
         return all
       }
-      const near = setOf<number | null>(
+      const primaryNodes = setOf<number | null>(
         containers(given2, bundle).items.filter(
           i3 => !itemAt(given2.resources, i3, '153:15').blocked &&
             (c.primaryRole !== promoted || itemAt(given2.resources, actor(given2, i3), '154:41').next === promoted)
         ).map(i3 => itemAt(given2.resources, i3, '151:5').place),
       )
-      return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
+      return Applied$({ work: onlyNear(given2, r, primaryNodes, c), delta: 0 })
     },
     '134:1',
   )
 }
 
-/** Bans a resource from all nodes except `near`. (spec/policy/assign/apply-colocation.mu:160) */
-export function onlyNear(work: Work_, r: number, near: SortedSet<number | null>, c: Pull): Work_ {
-  return replaced(work, r, onlyOn(itemAt(work.resources, r, '161:28').scores, near), c.name)
+/** Bans a resource from all nodes except `primaryNodes`. (spec/policy/assign/apply-colocation.mu:160) */
+export function onlyNear(work: Work_, r: number, primaryNodes: SortedSet<number | null>, c: Pull): Work_ {
+  return replaced(work, r, onlyOn(itemAt(work.resources, r, '161:28').scores, primaryNodes), c.name)
 }
 
 /**
@@ -315,14 +316,15 @@ export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Wo
       )
     }
   } else if (c.dependentRole !== promoted || c.primaryRole !== promoted) {
-    const near = mapOf<number, number>(
+    const primaryNodes = mapOf<number, number>(
       instances.items.map(i3 => [placeOf(given2, i3) ?? -1, scoreThere(given2, i3)] as const),
     )
     scores = new List<number | null>(
       indices(scores).items.map(
         h2 => given(
           itemAt(scores, h2, '193:13'),
-          it2 => it2 === null ? null : given(get(near, h2), it3 => it3 !== null ? plus(it2, it3) : negate(infinity)),
+          it2 =>
+            it2 === null ? null : given(get(primaryNodes, h2), it3 => it3 !== null ? plus(it2, it3) : negate(infinity)),
         )
       ),
     )

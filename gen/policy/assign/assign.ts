@@ -184,7 +184,7 @@ export function assignPrimitive(work: Work_, r: number, preferred: number | null
 }
 
 /** Records the current scores of a resource and its members for display. (spec/policy/assign/assign.mu:99) */
-export function showing(given2: Work_, r: number, sort: Sort): Work_ {
+export function showing(given2: Work_, r: number, variant: Sort): Work_ {
   return nested(
     () => {
       if (itemAt(given2.resources, r, '100:6').removed) {
@@ -193,11 +193,11 @@ export function showing(given2: Work_, r: number, sort: Sort): Work_ {
       let work: Work_ = alter(given2, {
         shown: append(
           given2.shown,
-          Shown$({ sort, resource: r, scores: itemAt(given2.resources, r, '102:71').scores }),
+          Shown$({ sort: variant, resource: r, scores: itemAt(given2.resources, r, '102:74').scores }),
         ),
       })
       for (const m of itemAt(work.resources, r, '104:12').members.items) {
-        work = showing(work, m, sort)
+        work = showing(work, m, variant)
       }
       return work
     },
@@ -234,7 +234,7 @@ export function beside(given2: Work_, r: number, c: Pull): Work_ {
 }
 
 /**
- * Chooses the node with the highest score; `rather` breaks ties. An available `preferred` node wins if its score is as high and
+ * Chooses the node with the highest score; `ranksBefore` breaks ties. An available `preferred` node wins if its score is as high and
  * not negative. Otherwise the current node wins a tie at a positive score, except for instances of unique clones.
  * (spec/policy/assign/assign.mu:123)
  */
@@ -242,19 +242,19 @@ export function best(work: Work_, r: number, preferred: number | null): number |
   const resource = itemAt(work.resources, r, '124:18')
   const scores = resource.scores
   const currentNode = current(work, r)
-  const hosts = work.hosts
+  const nodes = work.hosts
   let bestNode: number = -1
   let highest: number = 0
   let topScore: number = negate(infinity)
   for (const h of indices(scores).items) {
-    if ((itemAt(scores, h, '133:8') ?? topScore) > topScore && available(itemAt(hosts, h, '133:55'))) {
+    if ((itemAt(scores, h, '133:8') ?? topScore) > topScore && available(itemAt(nodes, h, '133:55'))) {
       topScore = itemAt(scores, h, '134:19') ?? topScore
     }
   }
   for (const h2 of indices(scores).items) {
     const nodeScore = itemAt(scores, h2, '138:21')
     if (nodeScore !== null && (topScore === negate(infinity) || nodeScore === topScore)) {
-      const score: number = available(itemAt(hosts, h2, '140:32')) ? nodeScore ?? 0 : negate(infinity)
+      const score: number = available(itemAt(nodes, h2, '140:32')) ? nodeScore ?? 0 : negate(infinity)
       if (bestNode < 0 || score > highest || score === highest && rather(work, h2, bestNode, currentNode)) {
         bestNode = h2
         highest = score
@@ -646,7 +646,7 @@ export function assignInstance(work: Work_, r: number, i: number, preferred: num
       let work2: Work_ = work
       const parent = itemAt(work2.resources, r, '306:16')
       const instance = itemAt(work2.resources, i, '307:18')
-      const hosts = work2.hosts
+      const nodes = work2.hosts
       for (const m of concat(List.of<number>(i), instance.members).items) {
         const scores = itemAt(work2.resources, m, '310:18').scores
         work2 = alter(work2, {
@@ -661,7 +661,7 @@ export function assignInstance(work: Work_, r: number, i: number, preferred: num
                     (instance.removed ||
                       itemAt(parent.counts, h, '315:31') >= maxPerNode ||
                       (itemAt(parent.scores, h, '315:65') ?? -1) < 0 ||
-                      !available(itemAt(hosts, h, '315:109')))
+                      !available(itemAt(nodes, h, '315:109')))
                     ? negate(infinity)
                     : itemAt(scores, h, '318:12')
                 ),

@@ -35,26 +35,26 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
  * have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
  * (spec/policy/assign/assignment.mu:10)
  */
-export function put_(work: Work_, r: number, host: number | null, forced: boolean, stopIfUnassigned: boolean): Work_ {
+export function put_(work: Work_, r: number, node: number | null, forced: boolean, stopIfUnassigned: boolean): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       if (size(itemAt(work2.resources, r, '11:6').members) !== 0) {
         for (const m of itemAt(work2.resources, r, '12:14').members.items) {
-          work2 = put_(work2, m, host, forced, stopIfUnassigned)
+          work2 = put_(work2, m, node, forced, stopIfUnassigned)
         }
         return work2
       }
-      const fits: boolean = host !== null
+      const fits: boolean = node !== null
         ? forced ||
-            (available(itemAt(work2.hosts, host, '17:28')) || itemAt(work2.hosts, host, '17:46').reach === 'Guest') &&
-              (itemAt(itemAt(work2.resources, r, '17:80').scores, host, '17:80') ?? -1) >= 0
+            (available(itemAt(work2.hosts, node, '17:28')) || itemAt(work2.hosts, node, '17:46').reach === 'Guest') &&
+              (itemAt(itemAt(work2.resources, r, '17:80').scores, node, '17:80') ?? -1) >= 0
         : true
       work2 = taken(work2, r)
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '21:3'), { assigned: true }), '21:3'),
       })
-      work2 = host !== null && fits ? loaded(work2, r, host) : stopIfUnassigned ? ending(work2, r) : work2
+      work2 = node !== null && fits ? loaded(work2, r, node) : stopIfUnassigned ? ending(work2, r) : work2
       return work2
     },
     '10:1',
@@ -224,11 +224,11 @@ export function activeOn(work: Work_, r: number): SortedSet<number> {
  */
 export function compatible(work: Work_, r: number, clone: number, role: number, useCurrent: boolean): number | null {
   const isBundle = itemAt(work.resources, clone, '89:18').sort === 'Bundle'
-  const place: number | null = (isBundle
+  const sharedNode: number | null = (isBundle
     ? seat(work, wholePlace(work, r, useCurrent))
     : wholePlace(work, r, useCurrent)) as number | null
-  if (place !== null) {
-    return instanceAt(work, clone, place ?? 0, role, useCurrent)
+  if (sharedNode !== null) {
+    return instanceAt(work, clone, sharedNode ?? 0, role, useCurrent)
   }
   const scores = itemAt(work.resources, r, '92:16').scores
   let found: number | null = null as number | null

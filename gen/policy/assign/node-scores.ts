@@ -22,10 +22,10 @@ const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
  * Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
  * assigned node. (spec/policy/assign/node-scores.mu:9)
  */
-export function prefer(work: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
+export function prefer(work: Work_, r: number, node: number | null, amount: number, because: string): Work_ {
   let work2: Work_ = work
-  work2 = preferAll(work2, r, host, amount, because)
-  if (host === null && amount <= negate(infinity)) {
+  work2 = preferAll(work2, r, node, amount, because)
+  if (node === null && amount <= negate(infinity)) {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '11:45'), { place: null }), '11:45'),
     })
@@ -34,14 +34,14 @@ export function prefer(work: Work_, r: number, host: number | null, amount: numb
 }
 
 /** spec/policy/assign/node-scores.mu:14 */
-export function preferAll(work: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
+export function preferAll(work: Work_, r: number, node: number | null, amount: number, because: string): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
       for (const m of itemAt(work2.resources, r, '15:12').members.items) {
-        work2 = preferAll(work2, m, host, amount, because)
+        work2 = preferAll(work2, m, node, amount, because)
       }
-      for (const h of (host === null ? indices(work2.hosts) : List.of<number>(host ?? 0)).items) {
+      for (const h of (node === null ? indices(work2.hosts) : List.of<number>(node ?? 0)).items) {
         work2 = preferOne(work2, r, h, amount, because)
       }
       return work2
@@ -57,10 +57,10 @@ export function preferAll(work: Work_, r: number, host: number | null, amount: n
 export function preferOne(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
   let work2: Work_ = work
   const before2 = itemAt(itemAt(work2.resources, r, '24:16').scores, h, '24:16')
-  const host = itemAt(work2.hosts, h, '25:14')
-  const usual: number = host.closed
+  const node = itemAt(work2.hosts, h, '25:14')
+  const usual: number = node.closed
     ? negate(infinity)
-    : host.reach !== 'Member' || host.online && !host.shutdown ? 0 : negate(infinity)
+    : node.reach !== 'Member' || node.online && !node.shutdown ? 0 : negate(infinity)
   const after = plus(before2 ?? usual, amount)
   if (before2 !== after) {
     work2 = alter(work2, {
@@ -108,17 +108,17 @@ export function replaced(given2: Work_, r: number, scores: List<number | null>, 
 /** All logged contributions to a resource's scores, in order. (spec/policy/assign/node-scores.mu:50) */
 export function reasonsOf(work: Work_, r: number): List<Reason> {
   let all: List<Reason> = List.of<Reason>()
-  for (const shift of work.shifts.items) {
+  for (const change of work.shifts.items) {
     matched: {
-      if (shift.kind === 'OnOne') {
-        const { reason } = shift
+      if (change.kind === 'OnOne') {
+        const { reason } = change
         if (reason.resource === r) {
           all = append(all, reason)
           break matched
         }
       }
-      if (shift.kind === 'OnAll') {
-        const { resource: owner, old, new: scores, because } = shift
+      if (change.kind === 'OnAll') {
+        const { resource: owner, old, new: scores, because } = change
         if (owner === r) {
           all = concat(
             all,
@@ -137,7 +137,7 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
         }
       }
       {
-        // it is about another one
+        // the change concerns another resource
         break matched
       }
     }

@@ -215,14 +215,14 @@ export function withRoles(work: Work_, clone: number): Work_ {
   let count: number = 0
   for (const i2 of itemAt(work2.resources, clone, '85:12').members.items) {
     const resource = itemAt(work2.resources, i2, '86:20')
-    const place = placeOf(work2, i2)
+    const assignedNode = placeOf(work2, i2)
     work2 = alter(work2, {
-      chosen: append(work2.chosen, Chosen$({ resource: i2, host: place, score: resource.promotion })),
+      chosen: append(work2.chosen, Chosen$({ resource: i2, host: assignedNode, score: resource.promotion })),
     })
     const eligible = resource.promotion >= 0 &&
       (count < promotions(work2, clone) || !itemAt(work2.resources, clone, '89:88').managed)
     const frozen = resource.role < promoted && !work2.options.quorate && work2.options.policy === 'Freeze'
-    const h = place ?? 0
+    const h = assignedNode ?? 0
     if (eligible && promotable(work2, clone, i2) && !frozen) {
       work2 = alter(work2, {
         resources: replaceAt(
@@ -256,8 +256,8 @@ export function promotable(work: Work_, clone: number, r: number): boolean {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '104:18')
-      const fine = resource.members.items.every(m => promotable(work, clone, m))
-      return fine &&
+      const membersMayPromote = resource.members.items.every(m => promotable(work, clone, m))
+      return membersMayPromote &&
         given(
           placeOf(work, r),
           it =>
@@ -377,11 +377,11 @@ export function asUnpromoted(work: Work_, r: number): Work_ {
  */
 export function withPriority(given2: Work_, clone: number, i: number): Work_ {
   let work: Work_ = roleOf(given2, i) === started ? asUnpromoted(given2, i) : given2
-  const place = placeOf(work, i)
-  if (place === null) {
+  const assignedNode = placeOf(work, i)
+  if (assignedNode === null) {
     return work
   }
-  const h = place ?? 0
+  const h = assignedNode ?? 0
   const next = nextOf(work, i)
   if (next === unknown_ || next === started) {
     work = alter(work, {

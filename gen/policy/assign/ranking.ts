@@ -50,7 +50,7 @@ export function didFail(work: Work_, r: number): boolean {
 }
 
 /**
- * Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `standing`
+ * Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `instanceSortKey`
  * decide. (spec/policy/assign/ranking.mu:20)
  */
 export function byInstance(work: Work_, instances: List<number>): List<number> {
@@ -109,7 +109,7 @@ export function wanted(work: Work_, r: number, h: number): number {
   return itemAt(scores, h, '61:10') ?? 0
 }
 
-/** Sorts the top-level resources by priority, then by `need`. (spec/policy/assign/ranking.mu:65) */
+/** Sorts the top-level resources by priority, then by `resourceSortKey`. (spec/policy/assign/ranking.mu:65) */
 export function byNeed(given2: Work_): List<number> {
   const nodes = ranked(given2, new List<number | null>(given2.hosts.items.map(() => 0)))
   return new List<number>(

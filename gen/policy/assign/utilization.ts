@@ -34,7 +34,7 @@ const file = 'spec/policy/assign/utilization.mu'
 const { int, itemAt, nested } = partialOps(file)
 
 /**
- * If no node can hold the resource with all that are colocated with it, `host` is the node with the most free capacity.
+ * If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity.
  * (spec/policy/assign/utilization.mu:13)
  */
 export type Room = Rec & { readonly work: Work_; readonly host: number | null }

@@ -61,10 +61,10 @@ export function onNodeOf(given2: Work_, r: number, connection: number): Work_ {
 }
 
 /** Orders and colocates a resource with its container. (spec/policy/constraints/containers.mu:44) */
-export function beside(work: Work_, r: number, container: number, strength: number): Work_ {
+export function beside(work: Work_, r: number, container: number, colocationScore: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, container, 'Start', r, 'Start', Bond$Implies$Blocks)
   work2 = orderTasks(work2, r, 'Stop', container, 'Stop', Bond$Implied)
-  work2 = pulled(work2, alter(together('it runs inside', r, container), { score: strength }))
+  work2 = pulled(work2, alter(together('it runs inside', r, container), { score: colocationScore }))
   return work2
 }

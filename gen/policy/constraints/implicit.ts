@@ -183,26 +183,26 @@ export function withMember(work: Work_, r: number, m: number, previous: number |
   let work2: Work_ = work
   const isOrdered = ordered(work2, r)
   const leads = isOrdered && previous === null
-  const down = leads ? Bond$After$ShowsFirst : Bond$ShowsFirst
-  const isDown = leads ? Bond$Implies : Bond$ShowsNext
-  const isUp = Bond$Blocks$Implies$ShowsNext
-  const loose = Bond$Implies$Blocks$ShowsFirst
+  const stopFlags = leads ? Bond$After$ShowsFirst : Bond$ShowsFirst
+  const stoppedFlags = leads ? Bond$Implies : Bond$ShowsNext
+  const startedFlags = Bond$Blocks$Implies$ShowsNext
+  const unorderedFlags = Bond$Implies$Blocks$ShowsFirst
   if (previous !== null && colocated(work2, r)) {
     work2 = pulled(work2, withNext(work2, m, previous ?? m))
   }
   if (promotable) {
-    work2 = orderTasks(work2, r, 'Demote', m, 'Demote', down)
-    work2 = orderTasks(work2, m, 'Demote', r, 'Demoted', isDown)
-    work2 = orderTasks(work2, m, 'Promote', r, 'Promoted', isUp)
+    work2 = orderTasks(work2, r, 'Demote', m, 'Demote', stopFlags)
+    work2 = orderTasks(work2, m, 'Demote', r, 'Demoted', stoppedFlags)
+    work2 = orderTasks(work2, m, 'Promote', r, 'Promoted', startedFlags)
     work2 = orderTasks(work2, r, 'Promote', m, 'Promote', Bond$ShowsFirst)
   }
-  work2 = orderTasks(work2, r, 'Stop', m, 'Stop', down)
-  work2 = orderTasks(work2, m, 'Stop', r, 'Stopped', isDown)
+  work2 = orderTasks(work2, r, 'Stop', m, 'Stop', stopFlags)
+  work2 = orderTasks(work2, m, 'Stop', r, 'Stopped', stoppedFlags)
   work2 = orderTasks(work2, r, 'Start', m, 'Start', Bond$ShowsFirst)
-  work2 = orderTasks(work2, m, 'Start', r, 'Running', isUp)
+  work2 = orderTasks(work2, m, 'Start', r, 'Running', startedFlags)
   if (!isOrdered) {
-    work2 = orderTasks(work2, r, 'Start', m, 'Start', loose)
-    work2 = promotable ? orderTasks(work2, r, 'Promote', m, 'Promote', loose) : work2
+    work2 = orderTasks(work2, r, 'Start', m, 'Start', unorderedFlags)
+    work2 = promotable ? orderTasks(work2, r, 'Promote', m, 'Promote', unorderedFlags) : work2
     return work2
   }
   work2 = previous === null ? work2 : behind(work2, previous, m, promotable)

@@ -29,7 +29,7 @@ const { itemAt, nested, replaceAt } = partialOps(file)
 const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
 /**
- * Evaluates a location constraint on every node, and records it as a `Spot`. `withLocations` applies the scores later.
+ * Evaluates a location constraint on every node, and records it as a `LocationScores`. `applyLocations` applies the scores later.
  * (spec/policy/constraints/locations.mu:12)
  */
 export function withLocation(work: Work_, l: Location): Work_ {
@@ -44,32 +44,32 @@ export function withLocation(work: Work_, l: Location): Work_ {
         : null
     ),
   )
-  const spot = Spot$({
+  const location = Spot$({
     name: l.name,
     resource: l.resource,
     role: l.role === stopped || l.role === promoted ? l.role : unknown_,
     scores,
     discovery: l.discovery === 'never' ? 'Never' : l.discovery === 'exclusive' ? 'Exclusive' : 'Always',
   })
-  if (spot.discovery === 'Exclusive') {
+  if (location.discovery === 'Exclusive') {
     const key = l.resource
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         key,
-        alter(itemAt(work2.resources, key, '33:36'), { exclusive: true }),
-        '33:36',
+        alter(itemAt(work2.resources, key, '33:40'), { exclusive: true }),
+        '33:40',
       ),
     })
   }
-  work2 = alter(work2, { locations: append(work2.locations, spot) })
+  work2 = alter(work2, { locations: append(work2.locations, location) })
   const key2 = l.resource
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
       key2,
       alter(itemAt(work2.resources, key2, '35:3'), {
-        locations: append(itemAt(work2.resources, l.resource, '35:50').locations, spot),
+        locations: append(itemAt(work2.resources, l.resource, '35:50').locations, location),
       }),
       '35:3',
     ),
@@ -204,8 +204,8 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
   }
   let work: Work_ = given2
   const resource = itemAt(given2.resources, r, '110:18')
-  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '111:51') !== null))
-  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '113:25') === null)) {
+  const nodes = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '111:51') !== null))
+  if (nodes.items.some(h2 => itemAt(resource.scores, h2, '113:25') === null)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
@@ -223,7 +223,7 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
       ),
     })
   }
-  for (const h4 of hosts.items) {
+  for (const h4 of nodes.items) {
     if (addScores && itemAt(l.scores, h4, '120:22') !== 0) {
       work = preferOne(work, r, h4, itemAt(l.scores, h4, '120:69') ?? 0, l.name)
     }
@@ -232,7 +232,7 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
     return work
   }
   const raised = mapOf<number, Discovery>(
-    hosts.items.filter(h5 => rank(l.discovery) > rank(get(resource.discovery, h5) ?? 'Always')).map(
+    nodes.items.filter(h5 => rank(l.discovery) > rank(get(resource.discovery, h5) ?? 'Always')).map(
       h5 => [h5, l.discovery] as const
     ),
   )

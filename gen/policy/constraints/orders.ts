@@ -9,7 +9,7 @@ import type { Bond, End, Key, Task, Work_ } from '../../policy/state.ts'
 import { score } from '../../policy/values.ts'
 
 /**
- * Turns ordering constraints into orderings with flags (`Bond`s). This implements "Specifying the Order in which Resources
+ * Turns ordering constraints into orderings with `OrderingFlag`s. This implements "Specifying the Order in which Resources
  * Should Start/Stop" in Pacemaker Explained: `kind`, `symmetrical`, `require-all` and the clone option clone-min.
  */
 
@@ -49,13 +49,13 @@ export function inverse(task: Task): Task {
 export function withOrder(given2: Work_, o: Order): Work_ {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
-  const least2 = leastOf(given2, o)
-  const up = least2 === 0
+  const minRunnable = leastOf(given2, o)
+  const up = minRunnable === 0
     ? orderTasks(given2, o.first, first2, o.next, next, forwards(o))
     : enough(
         given2,
         alter(plain('Enough'), { moment: o.name }),
-        least2,
+        minRunnable,
         new List<End>(
           itemAt(given2.resources, o.first, '35:38').members.items.map(
             i => Any$({ kind: 'Any', resource: i, key: plain(first2) })
@@ -107,22 +107,22 @@ export function oneOfSet(
   r: number,
   task: Task,
   next: End,
-  bonds: SortedSet<Bond>,
+  orderFlags: SortedSet<Bond>,
 ): Work_ {
   if (name2 !== null) {
-    if (rises(task) && size(bonds) !== 0) {
+    if (rises(task) && size(orderFlags) !== 0) {
       return enough(
         work,
         alter(plain('OneOfSet'), { moment: name2 }),
         1,
         List.of<End>(Any$({ kind: 'Any', resource: r, key: plain(task) })),
         next,
-        bonds,
+        orderFlags,
       )
     }
   }
   {
-    return neighbours ? order(work, Any$({ kind: 'Any', resource: r, key: plain(task) }), next, bonds) : work
+    return neighbours ? order(work, Any$({ kind: 'Any', resource: r, key: plain(task) }), next, orderFlags) : work
   }
 }
 
@@ -164,16 +164,16 @@ export function leastOf(work: Work_, o: Order): number {
 }
 
 /**
- * Orders `next` after a pseudo-action that is runnable if at least `least` of `firsts` are.
+ * Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are.
  * (spec/policy/constraints/orders.mu:101)
  */
 export function enough(
   given2: Work_,
   key: Key,
-  least2: number,
+  minRunnable: number,
   firsts: List<End>,
   next: End,
-  bonds: SortedSet<Bond>,
+  orderFlags: SortedSet<Bond>,
 ): Work_ {
   const a = eventOn(given2, key, null) ?? size(given2.actions)
   let work: Work_ = a < size(given2.actions) ? given2 : withAction(given2, null, key, null, true)
@@ -181,12 +181,12 @@ export function enough(
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '104:22'), { pseudo: true, least: least2 }),
+      alter(itemAt(work.actions, a, '104:22'), { pseudo: true, least: minRunnable }),
       '104:3',
     ),
   })
   for (const first2 of firsts.items) {
     work = order(work, first2, Done$({ kind: 'Done', action: a }), Bond$Counts$ShowsNext)
   }
-  return order(work, Done$({ kind: 'Done', action: a }), next, union(bonds, Bond$Blocks))
+  return order(work, Done$({ kind: 'Done', action: a }), next, union(orderFlags, Bond$Blocks))
 }

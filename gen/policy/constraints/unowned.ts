@@ -122,30 +122,30 @@ export function waitingIn(work: Work_): List<Ticket> {
  * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
  * deadline, so it never causes fencing or a freeze. (spec/policy/constraints/unowned.mu:58)
  */
-export function withUnowned(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const t of excludedIn(given2.cib).items.filter(u => u.role !== promoted || u.loss === 'stop')) {
-    for (const r of leavesOf(given2, subjectsOf(given2, t)).items) {
-      work = prefer(work, r, null, negate(infinity), 'it depends on not owning a ticket that is granted')
+export function withUnowned(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const t of excludedIn(work2.cib).items.filter(u => u.role !== promoted || u.loss === 'stop')) {
+    for (const r of leavesOf(work2, subjectsOf(work2, t)).items) {
+      work2 = prefer(work2, r, null, negate(infinity), 'it depends on not owning a ticket that is granted')
     }
   }
-  for (const t2 of waitingIn(given2).items.filter(w => w.role !== promoted)) {
-    for (const r2 of leavesOf(given2, subjectsOf(given2, t2)).items.filter(
-      i => size(itemAt(given2.resources, i, '70:13').active) === 0
+  for (const t2 of waitingIn(work2).items.filter(w => w.role !== promoted)) {
+    for (const r2 of leavesOf(work2, subjectsOf(work2, t2)).items.filter(
+      i => size(itemAt(work2.resources, i, '69:13').active) === 0
     )) {
-      work = prefer(work, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
+      work2 = prefer(work2, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
- * (spec/policy/constraints/unowned.mu:79)
+ * (spec/policy/constraints/unowned.mu:77)
  */
 export function promotionHeld(work: Work_, clone: number): boolean {
   const anyPromoted = leavesOf(work, List.of<number>(clone)).items.some(
-    r => itemAt(work.resources, r, '80:58').role === promoted
+    r => itemAt(work.resources, r, '78:58').role === promoted
   )
   return concat(excludedIn(work.cib), anyPromoted ? List.of<Ticket>() : waitingIn(work)).items.some(
     t => t.role === promoted &&

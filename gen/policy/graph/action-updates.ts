@@ -10,7 +10,7 @@ import { infinity } from '../../policy/scores.ts'
 import { type Action, type Task, type Work_, promoted, topOf } from '../../policy/state.ts'
 
 /**
- * Changes the flags of an action, records the reason, and queues the action for settle.mu. This also implements a rule of
+ * Changes the flags of an action, records the reason, and queues the action for graph/propagation.mu. This also implements a rule of
  * mandatory colocation: if the primary cannot be started or promoted, its dependents are blocked.
  */
 

@@ -20,7 +20,7 @@ const { itemAt, nested, replaceAt } = partialOps(file)
 export type Flags = Rec & { readonly optional: boolean; readonly runnable: boolean; readonly migratable: boolean }
 
 /**
- * Effective flags, with the working set, because computing them may update the pseudo-action.
+ * Effective flags, with the scheduler state, because computing them may update the pseudo-action.
  * (spec/policy/graph/collective-flags.mu:10)
  */
 export type Seen = Rec & { readonly work: Work_; readonly flags: Flags }
@@ -73,16 +73,16 @@ export function raw(work: Work_, a: number): Flags {
  * The effective flags of an action, on one node or, with None, on any.
  * (spec/policy/graph/collective-flags.mu:31)
  */
-export function flagsOf(work: Work_, a: number, host: number | null): Seen {
+export function flagsOf(work: Work_, a: number, node: number | null): Seen {
   return nested(
     () => {
       const r = itemAt(work.actions, a, '31:58').resource
       if (r === null) return Seen$({ work, flags: raw(work, a) })
       const it = itemAt(work.resources, r, '33:20').sort
       if (it === 'Primitive') return Seen$({ work, flags: raw(work, a) })
-      if (it === 'Group') return ofGroup(work, a, r, host)
-      if (it === 'Clone') return ofClone(work, a, itemAt(work.resources, r, '36:31').members, host)
-      return ofClone(work, a, doers(work, a, r), host)
+      if (it === 'Group') return ofGroup(work, a, r, node)
+      if (it === 'Clone') return ofClone(work, a, itemAt(work.resources, r, '36:31').members, node)
+      return ofClone(work, a, doers(work, a, r), node)
     },
     '31:1',
   )
@@ -92,13 +92,13 @@ export function flagsOf(work: Work_, a: number, host: number | null): Seen {
  * A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
  * if it marks completion and a member's action is unrunnable. (spec/policy/graph/collective-flags.mu:43)
  */
-export function ofGroup(given2: Work_, a: number, r: number, host: number | null): Seen {
+export function ofGroup(given2: Work_, a: number, r: number, node: number | null): Seen {
   let work: Work_ = given2
   const task = itemAt(work.actions, a, '45:14').task
   let flags: Flags = Flags$({ optional: true, runnable: true, migratable: false })
   for (const m of itemAt(work.resources, r, '47:12').members.items) {
     const own = ownTask(work, m, task)
-    const b = latest(work, m, own, host)
+    const b = latest(work, m, own, node)
     if (b !== null) {
       const action = itemAt(work.actions, b, '51:22')
       if (!action.optional) {
@@ -147,7 +147,7 @@ export function doers(work: Work_, a: number, bundle: number): List<number> {
  * A clone's action is required if any instance's is, and runnable if any instance's is.
  * (spec/policy/graph/collective-flags.mu:79)
  */
-export function ofClone(given2: Work_, a: number, members: List<number>, host: number | null): Seen {
+export function ofClone(given2: Work_, a: number, members: List<number>, node: number | null): Seen {
   return nested(
     () => {
       let work: Work_ = given2
@@ -157,11 +157,11 @@ export function ofClone(given2: Work_, a: number, members: List<number>, host: n
       let optional: boolean = true as boolean
       for (const i of members.items) {
         const at2: number | null = (size(itemAt(work.resources, i, '86:17').members) === 0
-          ? host
+          ? node
           : null) as number | null
         const b = latest(work, i, task, at2)
         if (b !== null) {
-          const effective = flagsOf(work, b, host)
+          const effective = flagsOf(work, b, node)
           work = effective.work
           if (!effective.flags.optional) {
             optional = false as boolean
@@ -182,7 +182,7 @@ export function ofClone(given2: Work_, a: number, members: List<number>, host: n
           }
         } else {}
       }
-      if (!anyRunnable && host === null && itemAt(work.actions, a, '101:43').runnable) {
+      if (!anyRunnable && node === null && itemAt(work.actions, a, '101:43').runnable) {
         work = alter(work, {
           actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '102:5'), { runnable: false }), '102:5'),
         })
@@ -194,10 +194,10 @@ export function ofClone(given2: Work_, a: number, members: List<number>, host: n
 }
 
 /**
- * The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.
+ * The flags of an action as an ordering sees them on `node`. A clone's action is runnable if it is runnable on any node.
  * (spec/policy/graph/collective-flags.mu:108)
  */
-export function flagsFor(work: Work_, a: number, host: number | null): Seen {
+export function flagsFor(work: Work_, a: number, node: number | null): Seen {
   const all = flagsOf(work, a, null)
   const clone: boolean = given(
     itemAt(work.actions, a, '110:21').resource,
@@ -207,9 +207,9 @@ export function flagsFor(work: Work_, a: number, host: number | null): Seen {
             itemAt(work.resources, it, '111:51').sort === 'Bundle'
         : false,
   )
-  if (host === null || !clone) {
+  if (node === null || !clone) {
     return all
   }
-  const here = flagsOf(all.work, a, host)
+  const here = flagsOf(all.work, a, node)
   return Seen$({ work: here.work, flags: alter(here.flags, { runnable: here.flags.runnable || all.flags.runnable }) })
 }

@@ -50,8 +50,9 @@ export function probesOf(work: Work_, r: number): List<number> {
 }
 
 /**
- * Collects the probe orderings. This must precede `settled`, which replaces relations. They are added after it, because most of
- * them concern actions that turn out to be optional. (spec/policy/graph/probe-orderings.mu:21)
+ * Collects the probe orderings. This must precede `propagateActionFlags`, which replaces relations. They are added after it,
+ * because most of them concern actions that turn out to be optional.
+ * (spec/policy/graph/probe-orderings.mu:21)
  */
 export function cautions(work: Work_): List<Caution> {
   if (!work.options.probes) {
@@ -72,11 +73,11 @@ export function cautions(work: Work_): List<Caution> {
     matched: {
       if (r5 !== null) {
         if (first2.task === 'Stop' && itemAt(probed, r5, '34:61') && !isOwn(work, r5, subject(work, o.next))) {
-          const bonds = same(o.bonds, Bond$SameNodeRequired) || same(o.bonds, Bond$Room)
+          const orderFlags = same(o.bonds, Bond$SameNodeRequired) || same(o.bonds, Bond$Room)
             ? o.bonds
             : union(intersect(o.bonds, Bond$Unmigrated$SameNode), Bond$After)
           for (const a2 of actionsAt(work, o.next).items) {
-            all = append(all, Caution$({ resource: r5, action: a2, bonds }))
+            all = append(all, Caution$({ resource: r5, action: a2, bonds: orderFlags }))
           }
           break matched
         }
@@ -152,15 +153,15 @@ export function restartsBy(work: Work_, r: number): List<number> {
 }
 
 /**
- * Whether a restart propagates along a relation: through `Implies`, or from a collective resource to a member.
+ * Whether a restart propagates along a relation: through `FirstImpliesThen`, or from a collective resource to a member.
  * (spec/policy/graph/probe-orderings.mu:74)
  */
-export function drags(work: Work_, r: number, tied: Tie): boolean {
-  if (has(tied.bonds, 'Implies')) {
+export function drags(work: Work_, r: number, relation: Tie): boolean {
+  if (has(relation.bonds, 'Implies')) {
     return true
   }
-  const collective = itemAt(work.actions, tied.first, '76:20').resource ?? -1
-  const member = itemAt(work.actions, tied.next, '77:16').resource ?? -1
+  const collective = itemAt(work.actions, relation.first, '76:20').resource ?? -1
+  const member = itemAt(work.actions, relation.next, '77:16').resource ?? -1
   if (member < 0 ||
     itemAt(work.resources, member, '79:8').parent !== collective ||
     itemAt(work.resources, r, '80:8').parent === collective ||
@@ -173,7 +174,7 @@ export function drags(work: Work_, r: number, tied: Tie): boolean {
 }
 
 /**
- * Adds the collected orderings for the actions that are required or shown.
+ * Adds the collected orderings for the actions that are required or marked `alwaysInGraph`.
  * (spec/policy/graph/probe-orderings.mu:91)
  */
 export function withCautions(work: Work_, all: List<Caution>): Work_ {
@@ -199,23 +200,22 @@ export function withCautions(work: Work_, all: List<Caution>): Work_ {
  * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
  * (spec/policy/graph/probe-orderings.mu:105)
  */
-export function withoutBlindStarts(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const p of indices(given2.actions).items.filter(
-    a => !itemAt(given2.actions, a, '110:15').runnable &&
-      same(itemAt(given2.actions, a, '110:45').key, plain('Monitor'))
+export function withoutBlindStarts(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const p of indices(work2.actions).items.filter(
+    a => !itemAt(work2.actions, a, '109:15').runnable && same(itemAt(work2.actions, a, '109:44').key, plain('Monitor'))
   )) {
-    const clone = topOf(work, itemAt(work.actions, p, '112:29').resource ?? 0)
-    if (itemAt(work.resources, clone, '113:8').sort === 'Clone' &&
-      size(itemAt(work.resources, clone, '113:48').active) !== 0) {
-      for (const i2 of itemAt(work.resources, clone, '114:28').members.items.filter(
-        i => size(itemAt(work.resources, i, '114:64').active) === 0
+    const clone = topOf(work2, itemAt(work2.actions, p, '111:29').resource ?? 0)
+    if (itemAt(work2.resources, clone, '112:8').sort === 'Clone' &&
+      size(itemAt(work2.resources, clone, '112:48').active) !== 0) {
+      for (const i2 of itemAt(work2.resources, clone, '113:28').members.items.filter(
+        i => size(itemAt(work2.resources, i, '113:64').active) === 0
       )) {
-        for (const a2 of those(work, i2, plain('Start'), null).items) {
-          work = tie(work, p, a2, Bond$After$Blocks)
+        for (const a2 of those(work2, i2, plain('Start'), null).items) {
+          work2 = tie(work2, p, a2, Bond$After$Blocks)
         }
       }
     }
   }
-  return work
+  return work2
 }

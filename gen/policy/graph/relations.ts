@@ -16,7 +16,7 @@ import {
 } from '../../policy/state.ts'
 
 /**
- * Expands each `Ordering`, whose ends may name a resource and an operation key, into `Tie`s: relations between particular
+ * Expands each `Ordering`, whose ends may name a resource and an operation key, into `ActionRelation`s: relations between particular
  * actions. As in Pacemaker, this happens in order of creation, once all actions have been scheduled.
  */
 
@@ -26,25 +26,25 @@ const { itemAt } = partialOps(file)
 const Bond$Implies = setOf<Bond>(['Implies'])
 
 /** spec/policy/graph/relations.mu:7 */
-export function tied(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const o of given2.orderings.items) {
-    work = expand(work, o)
+export function tied(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const o of work2.orderings.items) {
+    work2 = expand(work2, o)
   }
-  return work
+  return work2
 }
 
-/** spec/policy/graph/relations.mu:13 */
+/** spec/policy/graph/relations.mu:11 */
 export function resourceAt(work: Work_, end: End): number | null {
   if (end.kind === 'Done') {
     const { action: a } = end
-    return itemAt(work.actions, a, '14:14').resource
+    return itemAt(work.actions, a, '12:14').resource
   }
   const { resource: r } = end
   return r
 }
 
-/** spec/policy/graph/relations.mu:18 */
+/** spec/policy/graph/relations.mu:16 */
 export function actionsAt(work: Work_, end: End): List<number> {
   if (end.kind === 'Done') {
     const { action: a } = end
@@ -56,7 +56,7 @@ export function actionsAt(work: Work_, end: End): List<number> {
 
 /**
  * Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
- * resource restart. (spec/policy/graph/relations.mu:25)
+ * resource restart. (spec/policy/graph/relations.mu:23)
  */
 export function expand(work: Work_, o: Ordering): Work_ {
   let work2: Work_ = work
@@ -80,9 +80,11 @@ export function expand(work: Work_, o: Ordering): Work_ {
   }
   const nexts = actionsAt(work2, o.next)
   for (const first2 of firsts.items) {
-    const bonds = itemAt(work2.actions, first2, '37:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
+    const orderFlags = itemAt(work2.actions, first2, '35:36').aborts && r === s
+      ? without(o.bonds, Bond$Implies)
+      : o.bonds
     for (const next of nexts.items) {
-      work2 = tie(work2, first2, next, bonds)
+      work2 = tie(work2, first2, next, orderFlags)
     }
   }
   return work2
@@ -90,7 +92,7 @@ export function expand(work: Work_, o: Ordering): Work_ {
 
 /**
  * Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
- * (spec/policy/graph/relations.mu:43)
+ * (spec/policy/graph/relations.mu:41)
  */
 export function idle(work: Work_, r: number, task: Task): boolean {
   const role = roleOf(work, r)

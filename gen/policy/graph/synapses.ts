@@ -41,8 +41,8 @@ const Bond$Room = setOf<Bond>(['Room'])
 export const loose: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
 
 /**
- * Whether an action is in the graph. It must be runnable, and required or shown. An unmanaged resource keeps only its monitors,
- * and an agent action needs a usable node. (spec/policy/graph/synapses.mu:10)
+ * Whether an action is in the graph. It must be runnable, and required or marked `alwaysInGraph`. An unmanaged resource keeps only
+ * its monitors, and an agent action needs a usable node. (spec/policy/graph/synapses.mu:10)
  */
 export function kept(work: Work_, a: number): boolean {
   const action = itemAt(work.actions, a, '11:16')
@@ -91,7 +91,7 @@ export function graphOrder(work: Work_): List<number> {
 }
 
 /**
- * The creation order of an action. The fencing of a node in `losses` counts as older than all other actions.
+ * The creation order of an action. The fencing of a node in `nodesToFence` counts as older than all other actions.
  * (spec/policy/graph/synapses.mu:45)
  */
 export function age(work: Work_, a: number): number {
@@ -144,47 +144,47 @@ export function parts(work: Work_, r: number): List<number> {
  * (spec/policy/graph/synapses.mu:66)
  */
 export function tiesBefore(work: Work_, a: number): List<Tie> {
-  const ties = new List<Tie>(
+  const relations = new List<Tie>(
     sortBy(
-      itemAt(work.before, a, '67:49').items.map(t => itemAt(work.ties, t, '67:27')).filter(t2 => valid(work, t2)),
+      itemAt(work.before, a, '67:54').items.map(t => itemAt(work.ties, t, '67:32')).filter(t2 => valid(work, t2)),
       t2 => [t2.first],
     ),
   )
-  if (!indices(ties).items.some(
-    i => i > 0 && itemAt(ties, i, '68:39').first === itemAt(ties, int(i - 1, '68:61'), '68:56').first
+  if (!indices(relations).items.some(
+    i => i > 0 && itemAt(relations, i, '68:44').first === itemAt(relations, int(i - 1, '68:76'), '68:66').first
   )) {
-    return ties
+    return relations
   }
   let all: List<Tie> = List.of<Tie>()
-  for (const tied of ties.items) {
+  for (const relation of relations.items) {
     const end = size(all) - 1
-    if (end >= 0 && itemAt(all, end, '72:21').first === tied.first) {
+    if (end >= 0 && itemAt(all, end, '72:21').first === relation.first) {
       all = replaceAt(
         all,
         end,
-        alter(itemAt(all, end, '73:7'), { bonds: union(itemAt(all, end, '73:25').bonds, tied.bonds) }),
+        alter(itemAt(all, end, '73:7'), { bonds: union(itemAt(all, end, '73:25').bonds, relation.bonds) }),
         '73:7',
       )
     } else {
-      all = append(all, tied)
+      all = append(all, relation)
     }
   }
   return all
 }
 
 /**
- * Whether a relation is enabled and permitted. Only `OnlyOrder` may order a container after an action on its own guest node.
+ * Whether a relation is enabled and permitted. Only `GuestAllowed` may order a container after an action on its own guest node.
  * (spec/policy/graph/synapses.mu:82)
  */
-export function valid(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '83:15')
-  const next = itemAt(work.actions, tied.next, '84:14').resource
-  return size(tied.bonds) !== 0 &&
+export function valid(work: Work_, relation: Tie): boolean {
+  const first2 = itemAt(work.actions, relation.first, '83:15')
+  const next = itemAt(work.actions, relation.next, '84:14').resource
+  return size(relation.bonds) !== 0 &&
     given(
       first2.host,
       it =>
         it !== null && (first2.resource !== null && next !== null)
-          ? containerOf(work, it) !== next || has(tied.bonds, 'OnlyOrder')
+          ? containerOf(work, it) !== next || has(relation.bonds, 'OnlyOrder')
           : true,
     )
 }
@@ -193,37 +193,37 @@ export function valid(work: Work_, tied: Tie): boolean {
  * Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
  * (spec/policy/graph/synapses.mu:97)
  */
-export function waits(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '98:15')
-  const bonds = tied.bonds
-  if (!first2.runnable && (subset(bonds, loose) || has(bonds, 'Counts') || has(bonds, 'Migrates'))) {
+export function waits(work: Work_, relation: Tie): boolean {
+  const first2 = itemAt(work.actions, relation.first, '98:15')
+  const orderFlags = relation.bonds
+  if (!first2.runnable && (subset(orderFlags, loose) || has(orderFlags, 'Counts') || has(orderFlags, 'Migrates'))) {
     return false
   }
-  if (first2.migratable && (has(bonds, 'Unmigrated') || first2.task === 'Stop' && same(bonds, Bond$After))) {
+  if (first2.migratable && (has(orderFlags, 'Unmigrated') || first2.task === 'Stop' && same(orderFlags, Bond$After))) {
     return false
   }
-  if (isLocal(tied)) {
-    return !first2.optional && onOneNode(work, tied)
+  if (isLocal(relation)) {
+    return !first2.optional && onOneNode(work, relation)
   }
-  return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && isAbandoned(work, tied))
+  return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && isAbandoned(work, relation))
 }
 
 /**
  * Whether a relation exists only for utilization or anti-colocation, and so applies only on one node.
  * (spec/policy/graph/synapses.mu:111)
  */
-export function isLocal(tied: Tie): boolean {
-  return size(tied.bonds) === 1 && (has(tied.bonds, 'Room') || has(tied.bonds, 'SameNodeRequired'))
+export function isLocal(relation: Tie): boolean {
+  return size(relation.bonds) === 1 && (has(relation.bonds, 'Room') || has(relation.bonds, 'SameNodeRequired'))
 }
 
 /**
  * Whether both actions concern the same node. For utilization, a migrate_to counts on its target.
  * (spec/policy/graph/synapses.mu:114)
  */
-export function onOneNode(work: Work_, tied: Tie): boolean {
-  const next = itemAt(work.actions, tied.next, '115:14')
-  const here = itemAt(work.actions, tied.first, '116:14').host
-  if (!has(tied.bonds, 'Room')) {
+export function onOneNode(work: Work_, relation: Tie): boolean {
+  const next = itemAt(work.actions, relation.next, '115:14')
+  const here = itemAt(work.actions, relation.first, '116:14').host
+  if (!has(relation.bonds, 'Room')) {
     return here === null || next.host === null || here === next.host
   }
   return here ===
@@ -237,9 +237,9 @@ export function onOneNode(work: Work_, tied: Tie): boolean {
  * Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
  * (spec/policy/graph/synapses.mu:127)
  */
-export function isAbandoned(work: Work_, tied: Tie): boolean {
-  const r = itemAt(work.actions, tied.first, '128:11').resource ?? -1
-  const s = itemAt(work.actions, tied.next, '129:11').resource ?? r
+export function isAbandoned(work: Work_, relation: Tie): boolean {
+  const r = itemAt(work.actions, relation.first, '128:11').resource ?? -1
+  const s = itemAt(work.actions, relation.next, '129:11').resource ?? r
   return r !== s &&
     itemAt(work.resources, r, '130:21').failed &&
     !itemAt(work.resources, r, '130:54').managed &&
@@ -259,8 +259,8 @@ export function withoutDeadlocks(work: Work_): Work_ {
     new List<number>(indices(work2.actions).items.filter(a => itemAt(work2.actions, a, '136:60').task === 'MigrateTo')),
   ).items) {
     for (const t of itemAt(work2.before, a2, '137:14').items) {
-      const tied = itemAt(work2.ties, t, '138:18')
-      if (same(tied.bonds, Bond$Room) && waits(work2, tied) && waitsInTheEnd(work2, tied.first, a2)) {
+      const relation = itemAt(work2.ties, t, '138:22')
+      if (same(relation.bonds, Bond$Room) && waits(work2, relation) && waitsInTheEnd(work2, relation.first, a2)) {
         work2 = alter(work2, {
           ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '140:9'), { bonds: emptySet<Bond>() }), '140:9'),
         })

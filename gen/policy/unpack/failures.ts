@@ -11,7 +11,7 @@ import { type Value, merged, nobody, time, word } from '../../policy/values.ts'
 
 /**
  * Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
- * and failure-timeout. A "remedy" is the effective on-fail value.
+ * and failure-timeout.
  */
 
 const file = 'spec/policy/unpack/failures.mu'
@@ -30,20 +30,20 @@ export const CountShape: RecordShape = {
 const Count$ = maker<Count>('count', 'last')
 
 /**
- * Ranks remedies; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
+ * Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
  * reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
  * (spec/policy/unpack/failures.mu:11)
  */
-export function severity(remedy: string): number {
-  if (remedy === 'ignore') return 0
-  if (remedy === 'demote') return 1
-  if (remedy === 'restart') return 2
-  if (remedy === 'reset') return 3
-  if (remedy === 'container') return 4
-  if (remedy === 'ban') return 5
-  if (remedy === 'block') return 6
-  if (remedy === 'stop') return 7
-  if (remedy === 'standby') return 8
+export function severity(onFail: string): number {
+  if (onFail === 'ignore') return 0
+  if (onFail === 'demote') return 1
+  if (onFail === 'restart') return 2
+  if (onFail === 'reset') return 3
+  if (onFail === 'container') return 4
+  if (onFail === 'ban') return 5
+  if (onFail === 'block') return 6
+  if (onFail === 'stop') return 7
+  if (onFail === 'standby') return 8
   return 9
 }
 
@@ -54,7 +54,7 @@ export function severity(remedy: string): number {
 export function valuesOf_(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
   const resource = itemAt(work.resources, r, '26:18')
   const entry = itemAt(work.cib.resources, resource.entry, '27:15')
-  const about = alter(nobody, {
+  const context = alter(nobody, {
     class: entry.class,
     provider: entry.provider,
     type: entry.type,
@@ -63,9 +63,9 @@ export function valuesOf_(work: Work_, r: number, task: string, interval: number
   })
   const own = given(
     first(new List<Operation>(resource.operations.items.filter(o => o.name === task && o.interval === interval))),
-    it => it !== null ? merge(merged(it.blocks, about), it.values) : emptyMap<string, Value>(),
+    it => it !== null ? merge(merged(it.blocks, context), it.values) : emptyMap<string, Value>(),
   )
-  return merge(merged(work.cib.operationDefaults, about), own)
+  return merge(merged(work.cib.operationDefaults, context), own)
 }
 
 /**
@@ -110,7 +110,7 @@ export function remedyOf(work: Work_, r: number, task: string, interval: number)
 }
 
 /**
- * The default remedy for a resource in a container or a remote connection, or "" for other resources.
+ * The default on-fail for a resource in a container or a remote connection, or "" for other resources.
  * (spec/policy/unpack/failures.mu:79)
  */
 export function usualRemedy(work: Work_, r: number, task: string, interval: number): string {
@@ -148,8 +148,8 @@ export function ofPromoted(operations: List<Operation>): string {
 }
 
 /** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:105) */
-export function roleAfter(task: string, remedy: string): number {
-  return remedy === 'stop' ? stopped : task === 'promote' ? unpromoted : started
+export function roleAfter(task: string, onFail: string): number {
+  return onFail === 'stop' ? stopped : task === 'promote' ? unpromoted : started
 }
 
 /**
@@ -158,18 +158,18 @@ export function roleAfter(task: string, remedy: string): number {
  */
 export function failuresOn(work: Work_, r: number, h: number): Count {
   const resource = itemAt(work.resources, r, '113:18')
-  const mine = new List<Failures>(
+  const matching = new List<Failures>(
     itemAt(work.cib.nodes, h, '116:14').failures.items.filter(
       f => f.name === resource.name && (!resource.unique || f.number === resource.number)
     ),
   )
   let count: number = 0
-  for (const f2 of mine.items) {
+  for (const f2 of matching.items) {
     count = plus(count, f2.count)
   }
   return Count$({
     count,
-    last: max(concat(List.of<number>(0), new List<number>(mine.items.map(f3 => f3.last ?? 0))), '121:36'),
+    last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '121:36'),
   })
 }
 
@@ -224,13 +224,13 @@ export function recorded(work: Work_, r: number, h: number): List<Outcome> {
   const resource = itemAt(work.resources, r, '158:18')
   const p = itemAt(work.cib.nodes, h, '159:16').peer
   if (p === null) return List.of<Outcome>()
-  const outcomes = first(
+  const entries = first(
     new List<List<Outcome>>(
       p.histories.items.filter(
         history => history.name === resource.name && (!resource.unique || history.number === resource.number)
       ).map(history => history.outcomes),
     ),
   )
-  if (outcomes !== null) return outcomes
+  if (entries !== null) return entries
   return List.of<Outcome>()
 }

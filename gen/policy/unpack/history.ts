@@ -48,7 +48,7 @@ import { type Block, score } from '../../policy/values.ts'
 /**
  * Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
  * This implements "Resource History" in Pacemaker Explained, the matching of anonymous clone instances to history, and
- * stop-orphan-resources. outcomes.mu interprets the individual entries.
+ * stop-orphan-resources. unpack/operations.mu interprets the individual entries.
  */
 
 const file = 'spec/policy/unpack/history.mu'
@@ -137,7 +137,7 @@ export function withNode(given2: Work_, h: number): Work_ {
 }
 
 /**
- * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
+ * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `markProbedStopped`).
  * (spec/policy/unpack/history.mu:61)
  */
 export function withHistories(work: Work_, h: number, histories: List<History>): Work_ {
@@ -166,8 +166,8 @@ export function withHistories(work: Work_, h: number, histories: List<History>):
  * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
  * (spec/policy/unpack/history.mu:80)
  */
-export function isNegativeProbe(outcomes: List<Outcome>): boolean {
-  return size(outcomes) === 1 && outcomes.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
+export function isNegativeProbe(entries: List<Outcome>): boolean {
+  return size(entries) === 1 && entries.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
 }
 
 /**
@@ -186,10 +186,10 @@ export function isUnremarkable(resource: Resource, history: History): boolean {
 
 /** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:94) */
 export function withAbsences(given2: Work_): Work_ {
-  const hosts = setOf<number>(
+  const nodes = setOf<number>(
     indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '95:55').absent) !== 0),
   )
-  if (size(hosts) === 0) {
+  if (size(nodes) === 0) {
     return given2
   }
   return alter(given2, {
@@ -198,7 +198,7 @@ export function withAbsences(given2: Work_): Work_ {
         r => alter(itemAt(given2.resources, r, '99:7'), {
           probed: union(
             itemAt(given2.resources, r, '100:17').probed,
-            only(hosts, h2 => has(itemAt(given2.hosts, h2, '100:75').absent, r)),
+            only(nodes, h2 => has(itemAt(given2.hosts, h2, '100:75').absent, r)),
           ),
         })
       ),
@@ -318,11 +318,11 @@ export function instanceOn(given2: Work_, clone: number, h: number, name2: strin
     }
   }
   const chosen: number | null = (here === null && !skip ? inactive : here) as number | null
-  const host = itemAt(given2.hosts, h, '173:14')
+  const node = itemAt(given2.hosts, h, '173:14')
   const needsOrphan: boolean = chosen !== null
     ? itemAt(given2.resources, chosen, '176:7').needs !== 'Fencing' &&
-        (!host.online || host.unclean) &&
-        host.reach !== 'Guest' &&
+        (!node.online || node.unclean) &&
+        node.reach !== 'Guest' &&
         size(
           new List<number>(
             itemAt(given2.resources, clone, '179:30').members.items.filter(
@@ -346,8 +346,8 @@ export function instanceOn(given2: Work_, clone: number, h: number, name2: strin
 }
 
 /**
- * Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
- * `found`. (spec/policy/unpack/history.mu:192)
+ * Whether `findAnonymousInstance` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was
+ * already `found`. (spec/policy/unpack/history.mu:192)
  */
 export function isBeside(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
@@ -448,12 +448,12 @@ export function withOutcomes(work: Work_, r: number, h: number, history: History
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '249:3'), { role: unknown_ }), '249:3'),
   })
-  let reading: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
+  let replay: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
-    reading = read(reading, o)
+    replay = read(replay, o)
   }
-  work2 = withMonitors(reading.work, r, h, history.outcomes)
-  work2 = withState(work2, r, h, reading.remedy)
+  work2 = withMonitors(replay.work, r, h, history.outcomes)
+  work2 = withState(work2, r, h, replay.remedy)
   const target = itemAt(work2.resources, r, '254:16').target
   const next = itemAt(work2.resources, r, '255:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
@@ -478,14 +478,14 @@ export function withOutcomes(work: Work_, r: number, h: number, history: History
  * Creates optional actions for the recurring monitors that have been running since the last start.
  * (spec/policy/unpack/history.mu:261)
  */
-export function withMonitors(work: Work_, r: number, h: number, outcomes: List<Outcome>): Work_ {
+export function withMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
   let work2: Work_ = work
   if (!itemAt(work2.hosts, h, '262:10').online) {
     return work2
   }
-  const since = sinceStart(outcomes)
-  for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '265:13')
+  const since = sinceStart(entries)
+  for (const i of indices(entries).items) {
+    const o = itemAt(entries, i, '265:13')
     if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
       work2 = act(work2, r, recurring(o.interval), h, true).work
     }
@@ -497,13 +497,13 @@ export function withMonitors(work: Work_, r: number, h: number, outcomes: List<O
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
  * monitor implies one. (spec/policy/unpack/history.mu:274)
  */
-export function sinceStart(outcomes: List<Outcome>): number {
+export function sinceStart(entries: List<Outcome>): number {
   let stop: number = -1
   let start: number = -1
   let monitor: number = -1
   let change: number = -1
-  for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '280:13')
+  for (const i of indices(entries).items) {
+    const o = itemAt(entries, i, '280:13')
     if (o.task === 'stop' && o.status === 0) {
       stop = i
     } else if (o.task === 'start' || o.task === 'migrate_from') {
@@ -526,16 +526,16 @@ export function sinceStart(outcomes: List<Outcome>): number {
  */
 export function withState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
-  const host = itemAt(work2.hosts, h, '298:14')
+  const node = itemAt(work2.hosts, h, '298:14')
   const isActive = itemAt(work2.resources, r, '299:18').role > stopped
   if (itemAt(work2.resources, r, '300:6').role !== unknown_) {
     work2 = withProbe(work2, r, h)
   }
-  if (isActive && !host.online && !host.maintenance && itemAt(work2.resources, r, '301:64').managed) {
+  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '301:64').managed) {
     work2 = withLoss(work2, r, h)
   }
-  const remedy: string = itemAt(work2.hosts, h, '304:19').unclean ? 'ignore' : onFail
-  work2 = remedied(work2, r, h, remedy, isActive)
+  const recovery: string = itemAt(work2.hosts, h, '304:21').unclean ? 'ignore' : onFail
+  work2 = remedied(work2, r, h, recovery, isActive)
   const n = itemAt(work2.resources, r, '306:6').connects
   matched: {
     if (n !== null) {
@@ -552,17 +552,17 @@ export function withState(work: Work_, r: number, h: number, onFail: string): Wo
   }
   if (isActive) {
     work2 = runsOn(onFail === 'ignore' ? withImportance(work2, r, h) : work2, r, h)
-    if (remedy !== 'ignore') {
+    if (recovery !== 'ignore') {
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '312:7'), { failed: true }), '312:7'),
       })
-      if (remedy !== 'demote' && remedy !== 'block') {
+      if (recovery !== 'demote' && recovery !== 'block') {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '313:53'), { stops: true }),
-            '313:53',
+            alter(itemAt(work2.resources, r, '313:57'), { stops: true }),
+            '313:57',
           ),
         })
       }

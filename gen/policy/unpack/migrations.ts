@@ -12,7 +12,7 @@ import { word } from '../../policy/values.ts'
 
 /**
  * Determines from history where a resource is active after a live migration that is complete, partial, dangling or failed
- * ("Migrating Resources" in Pacemaker Explained). `runsOn` also applies the meta-attribute multiple-active.
+ * ("Migrating Resources" in Pacemaker Explained). `markActive` also applies the meta-attribute multiple-active.
  */
 
 const file = 'spec/policy/unpack/migrations.mu'
@@ -261,10 +261,10 @@ export function runsOn(work: Work_, r: number, h: number): Work_ {
       const resource = itemAt(work2.resources, r, '119:18')
       if (!resource.managed) {
         work2 = prefer(work2, r, h, infinity, 'it is not managed, and runs there')
-        let above: number | null = resource.parent
-        for (let turn = 0; above !== null; turn++) {
+        let ancestor: number | null = resource.parent
+        for (let turn = 0; ancestor !== null; turn++) {
           round(turn, 10, '123:5')
-          const p = above ?? 0
+          const p = ancestor ?? 0
           work2 = alter(work2, {
             resources: replaceAt(
               work2.resources,
@@ -275,7 +275,7 @@ export function runsOn(work: Work_, r: number, h: number): Work_ {
               '125:7',
             ),
           })
-          above = itemAt(work2.resources, p, '126:16').parent
+          ancestor = itemAt(work2.resources, p, '126:19').parent
         }
         return work2
       }
@@ -304,7 +304,7 @@ export function severally(work: Work_, resource: Resource): boolean {
 }
 
 /**
- * Applies multiple-active=stop_only or block. moves.mu handles the values that restart the resource.
+ * Applies multiple-active=stop_only or block. actions/primitives.mu handles the values that restart the resource.
  * (spec/policy/unpack/migrations.mu:148)
  */
 export function tooOften(work: Work_, r: number): Work_ {
@@ -341,7 +341,7 @@ export function tooOften(work: Work_, r: number): Work_ {
       }
     }
     {
-      // it is stopped everywhere and started once
+      // the resource is restarted when its actions are scheduled
       break matched
     }
   }

@@ -10,7 +10,7 @@ import { type Value, merged, nobody, room, score, truth, word } from '../../poli
 
 /**
  * Determines whether each cluster node is online, pending, in standby, shutting down or unclean, from its `node_state` and
- * attributes. This implements "Node State" in Pacemaker Explained, with startup-fencing and node-pending-timeout. remotes.mu
+ * attributes. This implements "Node State" in Pacemaker Explained, with startup-fencing and node-pending-timeout. unpack/remotes.mu
  * does the same for remote and guest nodes.
  */
 
@@ -78,17 +78,17 @@ export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
 /** spec/policy/unpack/nodes.mu:25 */
 export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   const attributes = attributesOf(n)
-  const reach: Reach = (isSatellite(n) ? 'Member' : reachOf(word(attributes, '#kind', 'cluster'))) as Reach
+  const kind: Reach = (isSatellite(n) ? 'Member' : reachOf(word(attributes, '#kind', 'cluster'))) as Reach
   const fresh = Host$({
     name: n.name,
-    reach,
+    reach: kind,
     connection: null,
-    closed: reach === 'Guest' && cib.resources.items.some(e => e.name === n.name && inBundle(cib, e)),
+    closed: kind === 'Guest' && cib.resources.items.some(e => e.name === n.name && inBundle(cib, e)),
     importance: 0,
     score: score(attributes, '#score', 0),
     attributes,
     online: false,
-    unclean: options.startupFencing && reach === 'Member',
+    unclean: options.startupFencing && kind === 'Member',
     cause: null,
     shutdown: false,
     standby: false,
@@ -105,7 +105,7 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   })
   const p = n.peer
   if (p !== null) {
-    if (reach === 'Member') {
+    if (kind === 'Member') {
       return seen(cib, options, fresh, p)
     }
   }
@@ -131,42 +131,42 @@ export function reachOf(kind: string): Reach {
  * (spec/policy/unpack/nodes.mu:67)
  */
 export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
-  const host = alter(fresh, {
+  const node = alter(fresh, {
     unclean: false,
     shutdown: word(fresh.attributes, 'shutdown', '0') !== '0',
     standby: truth(fresh.attributes, 'standby', false),
     maintenance: truth(fresh.attributes, 'maintenance', false),
   })
-  const found = options.fencing ? withFencing(cib, options, host, p) : withoutFencing(host, p)
-  return found.online && !options.quorate && options.policy === 'FenceAll'
-    ? unclean(found, Inquorate$({ kind: 'Inquorate' }))
-    : found
+  const unpacked = options.fencing ? withFencing(cib, options, node, p) : withoutFencing(node, p)
+  return unpacked.online && !options.quorate && options.policy === 'FenceAll'
+    ? unclean(unpacked, Inquorate$({ kind: 'Inquorate' }))
+    : unpacked
 }
 
 /** The state of a node when fencing is disabled. (spec/policy/unpack/nodes.mu:80) */
-export function withoutFencing(host: Host, p: Peer): Host {
+export function withoutFencing(node: Host, p: Peer): Host {
   if (p.member <= 0) {
-    return host
+    return node
   }
   if (p.online > 0) {
-    return alter(host, { online: p.join === 'member' })
+    return alter(node, { online: p.join === 'member' })
   }
-  return p.expected === 'member' && !host.shutdown ? unclean(host, ControllerDown$({ kind: 'ControllerDown' })) : host
+  return p.expected === 'member' && !node.shutdown ? unclean(node, ControllerDown$({ kind: 'ControllerDown' })) : node
 }
 
 /**
  * The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
  * joining is pending. (spec/policy/unpack/nodes.mu:88)
  */
-export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
-  if (host.shutdown) {
-    return alter(host, { online: p.online > 0 })
+export function withFencing(cib: Cib, options: Options, node: Host, p: Peer): Host {
+  if (node.shutdown) {
+    return alter(node, { online: p.online > 0 })
   }
   if (p.member < 0) {
-    return unclean(host, NeverSeen$({ kind: 'NeverSeen' }))
+    return unclean(node, NeverSeen$({ kind: 'NeverSeen' }))
   }
-  const seen2 = alter(host, { online: p.member > 0 })
-  const terminate = truth(host.attributes, 'terminate', compare(word(host.attributes, 'terminate', '0'), '0') > 0)
+  const seen2 = alter(node, { online: p.member > 0 })
+  const terminate = truth(node.attributes, 'terminate', compare(word(node.attributes, 'terminate', '0'), '0') > 0)
   if (p.join === 'nack' || p.join === 'banned') {
     return unclean(seen2, Rejected$({ kind: 'Rejected' }))
   }
@@ -201,6 +201,6 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
 }
 
 /** Marks a node as unclean, keeping the first cause. (spec/policy/unpack/nodes.mu:112) */
-export function unclean(host: Host, cause: Cause): Host {
-  return alter(host, { unclean: true, cause: host.cause ?? cause })
+export function unclean(node: Host, cause: Cause): Host {
+  return alter(node, { unclean: true, cause: node.cause ?? cause })
 }

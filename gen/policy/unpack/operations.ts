@@ -22,8 +22,8 @@ const file = 'spec/policy/unpack/operations.mu'
 const { int, itemAt, nested, replaceAt } = partialOps(file)
 
 /**
- * The state while the history of resource `r` on node `h` is replayed. `remedy` is the most severe outstanding on-fail (see
- * failures.mu), and `failure` is the last failed operation. (spec/policy/unpack/operations.mu:15)
+ * The state while the history of resource `r` on node `h` is replayed. `onFail` is the most severe outstanding on-fail (see
+ * unpack/failures.mu), and `failure` is the last failed operation. (spec/policy/unpack/operations.mu:15)
  */
 export type Reading_ = Rec & {
   readonly work: Work_
@@ -34,7 +34,7 @@ export type Reading_ = Rec & {
 }
 
 /**
- * `over`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
+ * `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
  * (spec/policy/unpack/operations.mu:82)
  */
 export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
@@ -77,8 +77,8 @@ const Age$ = maker<Age>('over', 'clears')
 const Meaning$ = maker<Meaning>('reading', 'status', 'code')
 
 /**
- * Execution statuses (op-status). `absent` is "not installed". The code also uses 1 (cancelled), 3 (not supported), 4 (error),
- * 10 (no fence device) and 11 (no secrets).
+ * Execution statuses (op-status). The code also uses 1 (cancelled), 3 (not supported), 4 (error), 10 (no fence device) and 11
+ * (no secrets).
  */
 export const pending: number = -1
 
@@ -137,9 +137,9 @@ export function read(given2: Reading_, o: Outcome): Reading_ {
   if (o.status < pending || o.status === 1 || !matters(o.task)) {
     return given2
   }
-  const age = ageOf(given2, o)
-  const expired = age.over && !(isProbe(o) && isSuccess(effective(o.code)))
-  const remapped = meaning(age.clears ? withoutFailures(given2) : given2, o, expired)
+  const expiry = ageOf(given2, o)
+  const expired = expiry.over && !(isProbe(o) && isSuccess(effective(o.code)))
+  const remapped = meaning(expiry.clears ? withoutFailures(given2) : given2, o, expired)
   if (expired && masked(given2, o) && o.code !== o.expected) {
     return itemAt(remapped.reading.work.resources, given2.r, '54:10').role <= stopped
       ? withRole(remapped.reading, unknown_)
@@ -358,51 +358,51 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
   if (newer) {
     return given2
   }
-  let reading: Reading_ = given2
+  let replay: Reading_ = given2
   if (o.task === 'start') {
-    reading = running(reading)
+    replay = running(replay)
     const key = given2.r
-    reading = alter(reading, {
-      work: alter(reading.work, {
+    replay = alter(replay, {
+      work: alter(replay.work, {
         resources: replaceAt(
-          reading.work.resources,
+          replay.work.resources,
           key,
-          alter(itemAt(reading.work.resources, key, '194:5'), { starting: true }),
+          alter(itemAt(replay.work.resources, key, '194:5'), { starting: true }),
           '194:5',
         ),
       }),
     })
   }
   if (o.task === 'promote') {
-    reading = withRole(reading, promoted)
+    replay = withRole(replay, promoted)
   }
   const t = hostNamed(given2.work, o.target)
   matched: {
     if (t !== null) {
       if (o.task === 'migrate_to' && itemAt(given2.work.hosts, given2.h, '199:46').unclean) {
-        reading = alter(reading, { work: act(reading.work, given2.r, plain('Stop'), t, false).work })
+        replay = alter(replay, { work: act(replay.work, given2.r, plain('Stop'), t, false).work })
         break matched
       }
     }
     {
-      // it will be heard of
+      // the result of the operation will be reported
       break matched
     }
   }
-  if (itemAt(reading.work.resources, given2.r, '203:6').pendingAt === null && !isProbe(o)) {
+  if (itemAt(replay.work.resources, given2.r, '203:6').pendingAt === null && !isProbe(o)) {
     const key2 = given2.r
-    reading = alter(reading, {
-      work: alter(reading.work, {
+    replay = alter(replay, {
+      work: alter(replay.work, {
         resources: replaceAt(
-          reading.work.resources,
+          replay.work.resources,
           key2,
-          alter(itemAt(reading.work.resources, key2, '204:5'), { pendingAt: given2.h }),
+          alter(itemAt(replay.work.resources, key2, '204:5'), { pendingAt: given2.h }),
           '204:5',
         ),
       }),
     })
   }
-  return reading
+  return replay
 }
 
 /** Applies a successful operation. (spec/policy/unpack/operations.mu:210) */
@@ -437,12 +437,12 @@ export function succeeded(given2: Reading_, o: Outcome, code: number): Reading_ 
 }
 
 /**
- * Cancels the recovery from an earlier failure after a success. The remedies stop, ban, standby and fence remain in force.
+ * Cancels the recovery from an earlier failure after a success. The on-fail values stop, ban, standby and fence remain in force.
  * (spec/policy/unpack/operations.mu:230)
  */
 export function forgiven(given2: Reading_): Reading_ {
-  const remedy = given2.remedy
-  if (remedy === 'stop' || remedy === 'ban' || remedy === 'standby' || remedy === 'fence') {
+  const onFail = given2.remedy
+  if (onFail === 'stop' || onFail === 'ban' || onFail === 'standby' || onFail === 'fence') {
     return given2
   }
   let work: Work_ = given2.work
@@ -489,106 +489,106 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
       if (status === unconnected) {
         return failed(withoutConnection(given2), o, 4, code)
       }
-      const remedy = remedyOf(given2.work, given2.r, o.task, o.interval)
-      const stopsWithContainer = remedy === 'container' && o.task === 'stop'
-      if ((remedy === 'ignore' || stopsWithContainer) && status !== absent) {
-        let reading: Reading_ = succeeded(given2, o, o.expected)
+      const onFail = remedyOf(given2.work, given2.r, o.task, o.interval)
+      const stopsWithContainer = onFail === 'container' && o.task === 'stop'
+      if ((onFail === 'ignore' || stopsWithContainer) && status !== absent) {
+        let replay: Reading_ = succeeded(given2, o, o.expected)
         const key = given2.r
-        reading = alter(reading, {
-          work: alter(reading.work, {
+        replay = alter(replay, {
+          work: alter(replay.work, {
             resources: replaceAt(
-              reading.work.resources,
+              replay.work.resources,
               key,
-              alter(itemAt(reading.work.resources, key, '259:5'), { ignoresFailures: true }),
+              alter(itemAt(replay.work.resources, key, '259:5'), { ignoresFailures: true }),
               '259:5',
             ),
           }),
         })
-        if (stopsWithContainer && severity(reading.remedy) <= severity('restart')) {
-          reading = alter(reading, { remedy })
+        if (stopsWithContainer && severity(replay.remedy) <= severity('restart')) {
+          replay = alter(replay, { remedy: onFail })
         }
-        return reading
+        return replay
       }
-      let reading2: Reading_ = withFailure(given2, o, code, remedy)
-      const banned = isAnonymousTop(reading2.work, given2.r)
-      if (status === absent && remedy === 'ignore') {
-        reading2 = alter(reading2, { remedy: 'ban' })
+      let replay2: Reading_ = withFailure(given2, o, code, onFail)
+      const banned = isAnonymousTop(replay2.work, given2.r)
+      if (status === absent && onFail === 'ignore') {
+        replay2 = alter(replay2, { remedy: 'ban' })
       }
       if (status === hard || status === absent) {
-        reading2 = alter(reading2, {
-          work: prefer(reading2.work, banned, given2.h, negate(infinity), 'it cannot work there'),
+        replay2 = alter(replay2, {
+          work: prefer(replay2.work, banned, given2.h, negate(infinity), 'it cannot work there'),
         })
       }
       if (status === fatal) {
-        reading2 = alter(reading2, {
-          work: prefer(reading2.work, banned, null, negate(infinity), 'it is configured wrongly'),
+        replay2 = alter(replay2, {
+          work: prefer(replay2.work, banned, null, negate(infinity), 'it is configured wrongly'),
         })
       }
-      return reading2
+      return replay2
     },
     '252:1',
   )
 }
 
 /**
- * Records a failure and its remedy, and sets the current and next role accordingly. A failed stop bans the resource from the
+ * Records a failure and its on-fail value, and sets the current and next role accordingly. A failed stop bans the resource from the
  * node. (spec/policy/unpack/operations.mu:277)
  */
-export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: string): Reading_ {
-  let reading: Reading_ = alter(given2, {
+export function withFailure(given2: Reading_, o: Outcome, code: number, onFail: string): Reading_ {
+  let replay: Reading_ = alter(given2, {
     failure: o,
-    remedy: severity(given2.remedy) < severity(remedy) ? remedy : given2.remedy,
+    remedy: severity(given2.remedy) < severity(onFail) ? onFail : given2.remedy,
   })
   const r = given2.r
   const it = o.task
   if (it === 'stop') {
-    reading = alter(reading, { work: prefer(reading.work, r, given2.h, negate(infinity), 'a stop failed there') })
+    replay = alter(replay, { work: prefer(replay.work, r, given2.h, negate(infinity), 'a stop failed there') })
   } else if (it === 'migrate_to') {
-    reading = alter(reading, { work: leftOver(reading.work, r, given2.h, o) })
+    replay = alter(replay, { work: leftOver(replay.work, r, given2.h, o) })
   } else if (it === 'migrate_from') {
-    reading = alter(reading, { work: leftOver(reading.work, r, given2.h, o) })
+    replay = alter(replay, { work: leftOver(replay.work, r, given2.h, o) })
   } else if (it === 'promote') {
-    reading = withRole(reading, promoted)
+    replay = withRole(replay, promoted)
   } else if (it === 'demote') {
-    reading = withRole(reading, remedy === 'block' ? promoted : code === notRunning ? stopped : unpromoted)
-    if (remedy === 'block') {
-      reading = alter(reading, {
-        work: alter(reading.work, {
+    replay = withRole(replay, onFail === 'block' ? promoted : code === notRunning ? stopped : unpromoted)
+    if (onFail === 'block') {
+      replay = alter(replay, {
+        work: alter(replay.work, {
           resources: replaceAt(
-            reading.work.resources,
+            replay.work.resources,
             r,
-            alter(itemAt(reading.work.resources, r, '293:30'), { next: stopped }),
+            alter(itemAt(replay.work.resources, r, '293:30'), { next: stopped }),
             '293:30',
           ),
         }),
       })
     }
   } else {
-    // its role stays
+    // the task implies no particular role
   }
   if (isProbe(o) && code === notInstalled) {
-    reading = withRole(reading, stopped)
-  } else if (itemAt(reading.work.resources, r, '299:13').role < started) {
-    reading = running(reading)
+    replay = withRole(replay, stopped)
+  } else if (itemAt(replay.work.resources, r, '299:13').role < started) {
+    replay = running(replay)
   }
-  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '302:38').pause > 0
-  const after: number = pauses ? stopped : roleAfter(o.task, remedy)
-  if (after !== started && itemAt(reading.work.resources, r, '304:27').next < after) {
-    reading = alter(reading, {
-      work: alter(reading.work, {
+  const pauses = onFail === 'reset' && itemAt(replay.work.resources, r, '302:38').pause > 0
+  const after: number = pauses ? stopped : roleAfter(o.task, onFail)
+  if (after !== started && itemAt(replay.work.resources, r, '304:27').next < after) {
+    replay = alter(replay, {
+      work: alter(replay.work, {
         resources: replaceAt(
-          reading.work.resources,
+          replay.work.resources,
           r,
-          alter(itemAt(reading.work.resources, r, '305:5'), { next: after }),
+          alter(itemAt(replay.work.resources, r, '305:5'), { next: after }),
           '305:5',
         ),
       }),
     })
   }
   if (after === stopped) {
-    reading = alter(reading, {
-      work: forbid(reading.work, isAnonymousTop(reading.work, r), 'it failed, and on-fail says to stop'),
+    replay = alter(replay, {
+      work: forbid(replay.work, isAnonymousTop(replay.work, r), 'it failed, and on-fail says to stop'),
     })
   }
-  return reading
+  return replay
 }

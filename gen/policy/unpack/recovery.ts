@@ -11,7 +11,7 @@ import { type Work_, stopped } from '../../policy/state.ts'
 import { lost } from '../../policy/unpack/remotes.ts'
 
 /**
- * Carries out the recovery that on-fail prescribes for a failure found in history (a "remedy", see failures.mu), and marks for
+ * Carries out the recovery that on-fail prescribes for a failure found in history (see unpack/failures.mu), and marks for
  * fencing the offline nodes on which resources are still active.
  */
 
@@ -23,23 +23,23 @@ const ConnectionFailed$ = maker<Cause>('kind')
 const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
 
 /**
- * Applies a remedy to resource `r` on node `h`. `isActive` means that history shows it as active there.
+ * Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there.
  * (spec/policy/unpack/recovery.mu:11)
  */
-export function remedied(work: Work_, r: number, h: number, remedy: string, isActive: boolean): Work_ {
+export function remedied(work: Work_, r: number, h: number, onFail: string, isActive: boolean): Work_ {
   let work2: Work_ = work
-  if (remedy === 'demote') {
+  if (onFail === 'demote') {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '14:7'), { failed: true }), '14:7'),
     })
     work2 = act(work2, r, plain('Demote'), h, false).work
-  } else if (remedy === 'fence') {
+  } else if (onFail === 'fence') {
     work2 = lost(work2, h, FailedThere$({ kind: 'FailedThere', resource: r }))
-  } else if (remedy === 'reset') {
+  } else if (onFail === 'reset') {
     work2 = disconnected(work2, r, h, isActive)
-  } else if (remedy === 'container') {
+  } else if (onFail === 'container') {
     work2 = contained(work2, r, h, isActive)
-  } else if (remedy === 'standby') {
+  } else if (onFail === 'standby') {
     work2 = alter(work2, {
       hosts: replaceAt(
         work2.hosts,
@@ -48,20 +48,20 @@ export function remedied(work: Work_, r: number, h: number, remedy: string, isAc
         '20:18',
       ),
     })
-  } else if (remedy === 'block') {
+  } else if (onFail === 'block') {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '22:7'), { managed: false }), '22:7'),
     })
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '23:7'), { blocked: true }), '23:7'),
     })
-  } else if (remedy === 'ban') {
+  } else if (onFail === 'ban') {
     work2 = prefer(work2, r, h, negate(infinity), 'it failed there')
-  } else if (remedy === 'stop') {
+  } else if (onFail === 'stop') {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '26:15'), { next: stopped }), '26:15'),
     })
-  } else if (remedy === 'restart') {
+  } else if (onFail === 'restart') {
     if (isActive) {
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '29:9'), { failed: true }), '29:9'),

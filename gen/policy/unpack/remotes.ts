@@ -62,9 +62,9 @@ export function reached(given2: Work_, h: number): Work_ {
  * A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
  * if its container has failed or its connection runs on a lost node. (spec/policy/unpack/remotes.mu:40)
  */
-export function byConnection(work: Work_, host: Host, connection: Resource): Host {
+export function byConnection(work: Work_, node: Host, connection: Resource): Host {
   const up = connection.role === started
-  const seen = alter(host, { online: host.online || up, shutdown: host.shutdown || up && connection.next === stopped })
+  const seen = alter(node, { online: node.online || up, shutdown: node.shutdown || up && connection.next === stopped })
   const inside = given(
     connection.container,
     it => it !== null ? List.of<Resource>(itemAt(work.resources, it, '44:17')) : List.of<Resource>(),
@@ -89,28 +89,28 @@ export function byConnection(work: Work_, host: Host, connection: Resource): Hos
  * (spec/policy/unpack/remotes.mu:60)
  */
 export function heard(given2: Work_, h: number): Work_ {
-  const host = itemAt(given2.hosts, h, '61:14')
+  const node = itemAt(given2.hosts, h, '61:14')
   const managed: boolean = given(
-    host.connection,
+    node.connection,
     it => it !== null ? itemAt(given2.resources, it, '63:16').managed : true,
   )
-  const clean = host.renewed ? host : alter(host, { unclean: false, heard: true })
+  const clean = node.renewed ? node : alter(node, { unclean: false, heard: true })
   return withHost(
     given2,
     h,
     alter(clean, {
-      shutdown: host.shutdown || word(host.attributes, 'shutdown', '0') !== '0',
-      standby: truth(host.attributes, 'standby', false),
-      maintained: compare(word(host.attributes, '#maintained', '0'), '0') > 0,
-      maintenance: truth(host.attributes, 'maintenance', false) || !managed,
+      shutdown: node.shutdown || word(node.attributes, 'shutdown', '0') !== '0',
+      standby: truth(node.attributes, 'standby', false),
+      maintained: compare(word(node.attributes, '#maintained', '0'), '0') > 0,
+      maintenance: truth(node.attributes, 'maintenance', false) || !managed,
     }),
   )
 }
 
 /** spec/policy/unpack/remotes.mu:79 */
-export function withHost(work: Work_, h: number, host: Host): Work_ {
+export function withHost(work: Work_, h: number, node: Host): Work_ {
   let work2: Work_ = work
-  work2 = alter(work2, { hosts: replaceAt(work2.hosts, h, host, '79:53') })
+  work2 = alter(work2, { hosts: replaceAt(work2.hosts, h, node, '79:53') })
   return work2
 }
 
@@ -226,8 +226,8 @@ export function lost(given2: Work_, h: number, cause: Cause): Work_ {
       })
     }
   } else {
-    const host = itemAt(work.hosts, h, '136:18')
-    if (host.cause === null && (host.reach === 'Remote' || !host.unclean)) {
+    const node = itemAt(work.hosts, h, '136:18')
+    if (node.cause === null && (node.reach === 'Remote' || !node.unclean)) {
       work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '138:9'), { cause }), '138:9') })
       work = alter(work, { losses: append(work.losses, h) })
     }
@@ -308,8 +308,8 @@ export function connected(given2: Work_, r: number): Work_ {
 }
 
 /** spec/policy/unpack/remotes.mu:190 */
-export function expected(host: Host, connection: Resource): Host {
+export function expected(node: Host, connection: Resource): Host {
   return connection.place === null || connection.next === stopped
-    ? alter(host, { shutdown: true })
-    : alter(host, { online: true, unclean: host.unclean && host.heard })
+    ? alter(node, { shutdown: true })
+    : alter(node, { online: true, unclean: node.unclean && node.heard })
 }

@@ -87,13 +87,13 @@ export function partOf(meta: SortedMap<string, Value>): string {
 }
 
 /** Restricts a bundled instance, and its probes, to its own bundle node. (spec/policy/unpack/replicas.mu:46) */
-export function onlyThere(work: Work_, instance: number | null, host: number | null): Work_ {
+export function onlyThere(work: Work_, instance: number | null, node: number | null): Work_ {
   let work2: Work_ = work
-  if (instance === null || host === null) {
+  if (instance === null || node === null) {
     return work2
   }
   const i = instance ?? 0
-  const there = host ?? 0
+  const there = node ?? 0
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, i, alter(itemAt(work2.resources, i, '50:3'), { exclusive: true }), '50:3'),
   })

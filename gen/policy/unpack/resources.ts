@@ -252,9 +252,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     discovery: emptyMap<number, Discovery>(),
     scores: new List<number | null>(
       work.hosts.items.map(
-        host => host.closed || has(host.attributes, '#former') || !options.symmetric && (connects === null || remote)
+        node => node.closed || has(node.attributes, '#former') || !options.symmetric && (connects === null || remote)
           ? null
-          : host.score
+          : node.score
       ),
     ),
     counts: nothing,
@@ -294,9 +294,9 @@ export function numberOf(value: Value | null): number | null {
 export function withContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const place = numberOf(get(itemAt(given2.resources, r, '148:30').meta, '#container'))
-    if (place !== null && size(itemAt(given2.resources, r, '149:26').members) === 0) {
-      for (const c of itemAt(given2.namesakes, place ?? 0, '150:16').items) {
+    const containerEntry = numberOf(get(itemAt(given2.resources, r, '148:39').meta, '#container'))
+    if (containerEntry !== null && size(itemAt(given2.resources, r, '149:35').members) === 0) {
+      for (const c of itemAt(given2.namesakes, containerEntry ?? 0, '150:16').items) {
         if (c !== r) {
           work = alter(work, {
             resources: replaceAt(
@@ -333,17 +333,17 @@ export function thresholdOf(given2: number): number {
  * (spec/policy/unpack/resources.mu:164)
  */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
-  const about = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
+  const context = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
   const inherited = parent !== null ? itemAt(work.resources, parent, '167:16').meta : emptyMap<string, Value>()
-  let own: SortedMap<string, Value> = merged(entry.meta, about)
-  let above: number | null = entry.parent
-  for (let turn = 0; above !== null; turn++) {
+  let own: SortedMap<string, Value> = merged(entry.meta, context)
+  let ancestor: number | null = entry.parent
+  for (let turn = 0; ancestor !== null; turn++) {
     round(turn, 10, '172:3')
-    const e = itemAt(work.cib.resources, above ?? 0, '173:13')
-    own = merge(merged(e.meta, about), own)
-    above = e.parent
+    const e = itemAt(work.cib.resources, ancestor ?? 0, '173:13')
+    own = merge(merged(e.meta, context), own)
+    ancestor = e.parent
   }
-  return merge(merge(inherited, merged(work.cib.resourceDefaults, about)), own)
+  return merge(merge(inherited, merged(work.cib.resourceDefaults, context)), own)
 }
 
 /**

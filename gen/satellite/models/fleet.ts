@@ -36,24 +36,30 @@ import {
 } from '../../satellite/satellite.ts'
 import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payload } from '../../totem/types.ts'
 
-/** Satellites in groups: capacities, commands, leaving, and peers that have no business here. */
+/**
+ * Models of satellites with processes in groups: capacities, operator commands, reloads, shutdown, and messages from peers without a
+ * session.
+ */
 
 const file = 'spec/satellite/models/fleet.mu'
 const { int } = partialOps(file)
 
-/** Choices of the world. (spec/satellite/models/fleet.mu:12) */
+/**
+ * Inputs from the environment: operator commands, a reload, and messages from a peer without a session.
+ * (spec/satellite/models/fleet.mu:13)
+ */
 export type AskMove = Rec & { readonly kind: 'AskMove'; readonly parent: NodeId }
 
-/** spec/satellite/models/fleet.mu:13 */
+/** spec/satellite/models/fleet.mu:14 */
 export type AskDrain = Rec & { readonly kind: 'AskDrain' }
 
-/** spec/satellite/models/fleet.mu:14 */
+/** spec/satellite/models/fleet.mu:15 */
 export type AskRebalance = Rec & { readonly kind: 'AskRebalance' }
 
-/** spec/satellite/models/fleet.mu:15 */
+/** spec/satellite/models/fleet.mu:16 */
 export type AskReload = Rec & { readonly kind: 'AskReload'; readonly listed: boolean }
 
-/** spec/satellite/models/fleet.mu:16 */
+/** spec/satellite/models/fleet.mu:17 */
 export type Intrude = Rec & { readonly kind: 'Intrude' }
 
 export const AskMoveShape: RecordShape = {
@@ -123,7 +129,7 @@ function reactOfSatelliteOperator(name: string): Reaction<SatelliteOperatorWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:19 */
+/** spec/satellite/models/fleet.mu:20 */
 function onAskMove(x: SatelliteOperatorWork, { parent }: AskMove): void {
   x.emit(SteerSatellites$({
     kind: 'SteerSatellites',
@@ -132,7 +138,7 @@ function onAskMove(x: SatelliteOperatorWork, { parent }: AskMove): void {
   }))
 }
 
-/** spec/satellite/models/fleet.mu:22 */
+/** spec/satellite/models/fleet.mu:23 */
 function onAskDrain(x: SatelliteOperatorWork): void {
   const { self } = x
   x.emit(SteerSatellites$({
@@ -142,12 +148,12 @@ function onAskDrain(x: SatelliteOperatorWork): void {
   }))
 }
 
-/** spec/satellite/models/fleet.mu:23 */
+/** spec/satellite/models/fleet.mu:24 */
 function onAskRebalance(x: SatelliteOperatorWork): void {
   x.emit(SteerSatellites$({ kind: 'SteerSatellites', request: 3, steering: Rebalance$({ kind: 'Rebalance' }) }))
 }
 
-/** spec/satellite/models/fleet.mu:24 */
+/** spec/satellite/models/fleet.mu:25 */
 function onAskReload(x: SatelliteOperatorWork, { listed }: AskReload): void {
   x.emit(SatellitesReloaded$({
     kind: 'SatellitesReloaded',
@@ -170,7 +176,7 @@ const rulesOfSatelliteOperator: Rules<SatelliteOperatorConfig, SatelliteOperator
   draft: (before, write) => produce<SatelliteOperatorState, Open<SatelliteOperatorState>>(before, write),
 }
 
-/** spec/satellite/models/fleet.mu:18 */
+/** spec/satellite/models/fleet.mu:19 */
 export const SatelliteOperator: Machine<SatelliteOperatorConfig, SatelliteOperatorState, {
   hears: AskMove | AskDrain | AskRebalance | AskReload,
   emits: SteerSatellites | SatellitesReloaded,
@@ -179,7 +185,7 @@ export const SatelliteOperator: Machine<SatelliteOperatorConfig, SatelliteOperat
   kind: 'machine',
   name: 'SatelliteOperator',
   module: 'satellite/models/fleet',
-  hash: '262168f38d5b525136f99233348522dc96b92f87bc0df02ed4a8e83ef4154480',
+  hash: '4265d1668b16585b3703d0577f318a8bd4024c07e9dcfb346018d1c706f19acc',
   config: settingsOfSatelliteOperator.fields,
   phases: [],
   state: rulesOfSatelliteOperator.state,
@@ -227,7 +233,7 @@ function reactOfSatelliteMember(name: string): Reaction<SatelliteMemberWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:29 */
+/** spec/satellite/models/fleet.mu:30 */
 function onStart(x: SatelliteMemberWork): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: ProcJoin$({ kind: 'ProcJoin', group: 'g', pid: 1 }) }))
 }
@@ -247,7 +253,7 @@ const rulesOfSatelliteMember: Rules<SatelliteMemberConfig, SatelliteMemberState>
   draft: (before, write) => produce<SatelliteMemberState, Open<SatelliteMemberState>>(before, write),
 }
 
-/** A process that is in a group from the start. (spec/satellite/models/fleet.mu:28) */
+/** A process that is in a group from the start. (spec/satellite/models/fleet.mu:29) */
 export const SatelliteMember: Machine<SatelliteMemberConfig, SatelliteMemberState, {
   hears: never,
   emits: Multicast,
@@ -256,7 +262,7 @@ export const SatelliteMember: Machine<SatelliteMemberConfig, SatelliteMemberStat
   kind: 'machine',
   name: 'SatelliteMember',
   module: 'satellite/models/fleet',
-  hash: '4a7bbcffb4ab9ec519bc4e70d9bef892e3cdc2c7b56d46073c11ecbea3602db6',
+  hash: 'e4d9afc76e19f3427519c72f01ae7b69ece2bd7230d3d84a75b726b06f3d9055',
   config: settingsOfSatelliteMember.fields,
   phases: [],
   state: rulesOfSatelliteMember.state,
@@ -305,7 +311,7 @@ function reactOfSatelliteStranger(name: string): Reaction<SatelliteStrangerWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:34 */
+/** spec/satellite/models/fleet.mu:35 */
 function onIntrude(x: SatelliteStrangerWork): void {
   x.send(Up$({ kind: 'Up', saying: Saying$({ number: 2, payload: Note$({ kind: 'Note', id: 9 }) }) }), 1)
   x.send(Release$({ kind: 'Release' }), 3)
@@ -326,7 +332,7 @@ const rulesOfSatelliteStranger: Rules<SatelliteStrangerConfig, SatelliteStranger
   draft: (before, write) => produce<SatelliteStrangerState, Open<SatelliteStrangerState>>(before, write),
 }
 
-/** It has no session with anybody. (spec/satellite/models/fleet.mu:33) */
+/** A peer that sends messages without having a session. (spec/satellite/models/fleet.mu:34) */
 export const SatelliteStranger: Machine<SatelliteStrangerConfig, SatelliteStrangerState, {
   hears: Intrude,
   emits: never,
@@ -335,7 +341,7 @@ export const SatelliteStranger: Machine<SatelliteStrangerConfig, SatelliteStrang
   kind: 'machine',
   name: 'SatelliteStranger',
   module: 'satellite/models/fleet',
-  hash: '8ad6e9d8fa9d3951ebfeabe3244f1c54782c18597d6554701557358eb2ec4f68',
+  hash: '25cc613da4390c7f89b8210904b727cec3c6de67aa3c4f0c3899e9e9edaa4da2',
   config: settingsOfSatelliteStranger.fields,
   phases: [],
   state: rulesOfSatelliteStranger.state,
@@ -356,7 +362,7 @@ export interface PresenceConfig {}
 
 export interface PresenceState {
   readonly members: SortedMap<NodeId, SortedSet<NodeId>>
-  /** Who has left a group anywhere, and who has been without a parent. */
+  /** The satellites that have left a group on any node, that have been without a parent, and that have shut down. */
   readonly departed: SortedSet<NodeId>
   readonly detached: SortedSet<NodeId>
   readonly stopped: SortedSet<NodeId>
@@ -400,7 +406,7 @@ function reactOfPresence(name: string): Reaction<PresenceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:53 */
+/** spec/satellite/models/fleet.mu:54 */
 function onDeliver(x: PresenceWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   const before2 = get(state.members, node) ?? emptySet<NodeId>()
@@ -414,23 +420,23 @@ function onDeliver(x: PresenceWork, { payload, from: from2 }: Deliver, node: Nod
   } else if (payload.kind === 'JoinList') {
     state.members = x.wrote(5, put(state.members, node, union(before2, setOf<NodeId>([from2]))))
   } else {
-    x.ignore('it changes no group')
+    x.ignore('the payload is no join or leave')
   }
 }
 
-/** spec/satellite/models/fleet.mu:69 */
+/** spec/satellite/models/fleet.mu:70 */
 function onDetached(x: PresenceWork, node: NodeId): void {
   const { state } = x
   state.detached = x.wrote(6, union(state.detached, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/fleet.mu:70 */
+/** spec/satellite/models/fleet.mu:71 */
 function onParentLeft(x: PresenceWork, node: NodeId): void {
   const { state } = x
   state.stopped = x.wrote(7, union(state.stopped, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/fleet.mu:71 */
+/** spec/satellite/models/fleet.mu:72 */
 function onCrash(x: PresenceWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(8, dropKeys(state.members, setOf<NodeId>([node])))
@@ -443,15 +449,15 @@ const settingsOfPresence: Settings<PresenceConfig> = {
 }
 
 const sitesOfPresence: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 57, column: 27, text: 'from not in before' },
-  /* 1 */ { kind: 'assign', file, line: 58, column: 9, text: 'members[node] := before + { from }', field: 'members' },
-  /* 2 */ { kind: 'assert', file, line: 61, column: 28, text: 'from in before' },
-  /* 3 */ { kind: 'assign', file, line: 62, column: 9, text: 'members[node] := before - { from }', field: 'members' },
-  /* 4 */ { kind: 'assign', file, line: 63, column: 9, text: 'departed := departed + { from }', field: 'departed' },
-  /* 5 */ { kind: 'assign', file, line: 65, column: 22, text: 'members[node] := before + { from }', field: 'members' },
-  /* 6 */ { kind: 'assign', file, line: 69, column: 25, text: 'detached := detached + { node }', field: 'detached' },
-  /* 7 */ { kind: 'assign', file, line: 70, column: 27, text: 'stopped := stopped + { node }', field: 'stopped' },
-  /* 8 */ { kind: 'assign', file, line: 71, column: 22, text: 'members := members - { node }', field: 'members' },
+  /* 0 */ { kind: 'assert', file, line: 58, column: 27, text: 'from not in before' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 9, text: 'members[node] := before + { from }', field: 'members' },
+  /* 2 */ { kind: 'assert', file, line: 62, column: 28, text: 'from in before' },
+  /* 3 */ { kind: 'assign', file, line: 63, column: 9, text: 'members[node] := before - { from }', field: 'members' },
+  /* 4 */ { kind: 'assign', file, line: 64, column: 9, text: 'departed := departed + { from }', field: 'departed' },
+  /* 5 */ { kind: 'assign', file, line: 66, column: 22, text: 'members[node] := before + { from }', field: 'members' },
+  /* 6 */ { kind: 'assign', file, line: 70, column: 25, text: 'detached := detached + { node }', field: 'detached' },
+  /* 7 */ { kind: 'assign', file, line: 71, column: 27, text: 'stopped := stopped + { node }', field: 'stopped' },
+  /* 8 */ { kind: 'assign', file, line: 72, column: 22, text: 'members := members - { node }', field: 'members' },
 ]
 
 const rulesOfPresence: Rules<PresenceConfig, PresenceState> = {
@@ -470,12 +476,15 @@ const rulesOfPresence: Rules<PresenceConfig, PresenceState> = {
   draft: (before, write) => produce<PresenceState, Open<PresenceState>>(before, write),
 }
 
-/** Which satellites the process groups of each node take for members. (spec/satellite/models/fleet.mu:45) */
+/**
+ * Records the satellites that each node regards as group members, and checks that joins and leaves alternate.
+ * (spec/satellite/models/fleet.mu:46)
+ */
 export const Presence: Machine<PresenceConfig, PresenceState> = {
   kind: 'monitor',
   name: 'Presence',
   module: 'satellite/models/fleet',
-  hash: 'ee01c32069a96bf1e44a65581407b3dbdf04348278455a5d418d514525fdb1ea',
+  hash: 'c11ef54ce4a0cb9f45f69707e32265e55a30ae3f133b28a44b22bd286e80130a',
   config: settingsOfPresence.fields,
   phases: [],
   state: rulesOfPresence.state,
@@ -528,18 +537,19 @@ function reactOfUnskipped(name: string): Reaction<UnskippedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:80 */
+/** spec/satellite/models/fleet.mu:81 */
 function onDeliverOfUnskipped(x: UnskippedWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
-  if (!x.asked(0, from2 === 3 && node !== 3)) return x.refuse(0) // it is not of the satellite, or not at a parent
+  // the delivery is not from the satellite, or not at a parent
+  if (!x.asked(0, from2 === 3 && node !== 3)) return x.refuse(0)
   if (payload.kind === 'Note') {
     const { id } = payload
-    x.assert(1, 'noHiddenGap', id === int((get(state.latest, node) ?? int(id - 1, '84:57')) + 1, '84:35'))
+    x.assert(1, 'noHiddenGap', id === int((get(state.latest, node) ?? int(id - 1, '85:57')) + 1, '85:35'))
     state.latest = x.wrote(2, put(state.latest, node, id))
   } else if (payload.kind === 'ProcLeave') {
     state.latest = x.wrote(3, dropKeys(state.latest, setOf<NodeId>([node])))
   } else {
-    x.ignore('it hides nothing')
+    x.ignore('the payload is no note or leave')
   }
 }
 
@@ -550,10 +560,10 @@ const settingsOfUnskipped: Settings<UnskippedConfig> = {
 }
 
 const sitesOfUnskipped: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 81, column: 10, text: 'from == 3 and node != 3', reason: 'it is not of the satellite, or not at a parent' },
-  /* 1 */ { kind: 'assert', file, line: 84, column: 29, text: 'id == (get(latest, node) ?? id - 1) + 1' },
-  /* 2 */ { kind: 'assign', file, line: 85, column: 9, text: 'latest[node] := id', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 87, column: 29, text: 'latest := latest - { node }', field: 'latest' },
+  /* 0 */ { kind: 'when', file, line: 82, column: 10, text: 'from == 3 and node != 3', reason: 'the delivery is not from the satellite, or not at a parent' },
+  /* 1 */ { kind: 'assert', file, line: 85, column: 29, text: 'id == (get(latest, node) ?? id - 1) + 1' },
+  /* 2 */ { kind: 'assign', file, line: 86, column: 9, text: 'latest[node] := id', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 88, column: 29, text: 'latest := latest - { node }', field: 'latest' },
 ]
 
 const rulesOfUnskipped: Rules<UnskippedConfig, UnskippedState> = {
@@ -566,14 +576,14 @@ const rulesOfUnskipped: Rules<UnskippedConfig, UnskippedState> = {
 }
 
 /**
- * A parent's groups miss what a satellite says only if they have seen it leave.
- * (spec/satellite/models/fleet.mu:75)
+ * The groups on a parent miss a satellite's message only if they have seen the satellite leave.
+ * (spec/satellite/models/fleet.mu:76)
  */
 export const Unskipped: Machine<UnskippedConfig, UnskippedState> = {
   kind: 'monitor',
   name: 'Unskipped',
   module: 'satellite/models/fleet',
-  hash: 'cc60596fef7f3635cf9a549f01b2b9de34e03d7ebed650cb70baee6375c80195',
+  hash: '3db1c05b7f3c0a41fe87d7e8b0a824a2ac080720ff5440272535726abe4f53c9',
   config: settingsOfUnskipped.fields,
   phases: [],
   state: rulesOfUnskipped.state,

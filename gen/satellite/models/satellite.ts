@@ -78,28 +78,34 @@ import {
 } from '../../votequorum/votequorum.ts'
 
 /**
- * Satellites and their parents. The ring below the parents is a node that promises what extended virtual synchrony does: one
- * order for those who are in it.
+ * Models of satellites and their parents. A sequencer node (`Order`) replaces the ring below the parents. Like extended virtual
+ * synchrony, it delivers messages in one total order to the members of each ring.
  */
 
 const file = 'spec/satellite/models/satellite.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** What parents say to each other, and what processes on them say. (spec/satellite/models/satellite.mu:11) */
+/**
+ * The content of a multicast: a message between parents, or a payload from a process on a parent.
+ * (spec/satellite/models/satellite.mu:11)
+ */
 export type Load =
   | Rec & { readonly kind: 'Words'; readonly word: Word }
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
 
-/** spec/satellite/models/satellite.mu:12 */
+/** To the sequencer: a multicast on this ring. (spec/satellite/models/satellite.mu:13) */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly load: Load }
 
-/** spec/satellite/models/satellite.mu:13 */
+/** From the sequencer: a delivery. (spec/satellite/models/satellite.mu:15) */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly load: Load; readonly from: NodeId }
 
-/** From a parent that has restarted. (spec/satellite/models/satellite.mu:15) */
+/** To the sequencer: the parent has restarted. (spec/satellite/models/satellite.mu:17) */
 export type Rejoin = Rec & { readonly kind: 'Rejoin' }
 
-/** spec/satellite/models/satellite.mu:16 */
+/**
+ * From the sequencer: a new ring. `along` is the receiver's transitional configuration.
+ * (spec/satellite/models/satellite.mu:19)
+ */
 export type Formed = Rec & {
   readonly kind: 'Formed'
   readonly ring: Ring
@@ -108,24 +114,24 @@ export type Formed = Rec & {
 }
 
 /**
- * Choices of the world: a parent is cut off from the others, which it does not know before its ring tells it; a process of a
- * satellite speaks. (spec/satellite/models/satellite.mu:20)
+ * A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed.
+ * (spec/satellite/models/satellite.mu:22)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/satellite/models/satellite.mu:21 */
+/** A process on the node multicasts a `Note`. (spec/satellite/models/satellite.mu:24) */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** All parents are on one ring again. (spec/satellite/models/satellite.mu:23) */
+/** The partitions merge into one ring. (spec/satellite/models/satellite.mu:26) */
 export type Reunite = Rec & { readonly kind: 'Reunite' }
 
 /**
- * The rest of a long message comes at any time, and only this node has its beginning.
- * (spec/satellite/models/satellite.mu:80)
+ * The last fragment of a message arrives, and only this node has the earlier fragments and delivers it.
+ * (spec/satellite/models/satellite.mu:84)
  */
 export type Straggle = Rec & { readonly kind: 'Straggle' }
 
-/** spec/satellite/models/satellite.mu:150 */
+/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:155) */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -203,7 +209,7 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/satellite/models/satellite.mu:180 */
+/** spec/satellite/models/satellite.mu:185 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
@@ -212,22 +218,22 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 }
 
 /**
- * Whoever heard both heard one right after the other, and nothing before what was the first.
- * (spec/satellite/models/satellite.mu:224)
+ * Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
+ * (spec/satellite/models/satellite.mu:230)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/satellite/models/satellite.mu:236 */
+/** spec/satellite/models/satellite.mu:242 */
 export function own(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
 
 export interface OrderConfig {
   readonly all: SortedSet<NodeId>
-  /** Rings are numbered from above this, and from 1 again when a parent restarts that `forgets` its state. */
+  /** Ring sequence numbers begin above this value. With `forgets`, they begin at 1 again when a parent restarts. */
   readonly before: number
   readonly forgets: boolean
 }
@@ -272,19 +278,19 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:39 */
+/** spec/satellite/models/satellite.mu:43 */
 function onStart(x: OrderWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/satellite/models/satellite.mu:40 */
+/** spec/satellite/models/satellite.mu:44 */
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '42:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '46:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
@@ -294,22 +300,23 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:46 */
+/** spec/satellite/models/satellite.mu:50 */
 function onPart(x: OrderWork, { alone }: Part): void {
   const { state } = x
-  if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is nobody else
+  if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is no other parent
   form(x, without(keysOf(state.rings), setOf<NodeId>([alone])))
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/satellite/models/satellite.mu:52 */
+/** spec/satellite/models/satellite.mu:56 */
 function onReunite(x: OrderWork): void {
   const { state } = x
-  if (!x.asked(6, size(setOf<Ring>(state.rings.values)) > 1)) return x.refuse(6) // they are on one
+  // the parents are already on one ring
+  if (!x.asked(6, size(setOf<Ring>(state.rings.values)) > 1)) return x.refuse(6)
   form(x, keysOf(state.rings))
 }
 
-/** spec/satellite/models/satellite.mu:57 */
+/** spec/satellite/models/satellite.mu:61 */
 function onRejoin(x: OrderWork, peer: NodeId): void {
   const { config, state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([peer])))
@@ -319,21 +326,21 @@ function onRejoin(x: OrderWork, peer: NodeId): void {
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/models/satellite.mu:73 */
+/** spec/satellite/models/satellite.mu:77 */
 function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(10, same(get(state.rings, peer), ring))) return x.refuse(10) // too late: the next ring asks anew
+  if (!x.asked(10, same(get(state.rings, peer), ring))) return x.refuse(10) // the sender is no longer on that ring
   x.send(
     Ordered$({ kind: 'Ordered', load, from: peer }),
     setOf<NodeId>(pairs(state.rings).filter(([n, r]) => same(r, ring)).map(([n, r]) => n)),
   )
 }
 
-/** spec/satellite/models/satellite.mu:63 */
+/** spec/satellite/models/satellite.mu:67 */
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '64:16'))
-  const ring = Ring$({ rep: min(view, '65:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '68:16'))
+  const ring = Ring$({ rep: min(view, '69:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -358,17 +365,17 @@ const settingsOfOrder: Settings<OrderConfig> = {
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 64, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 41, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 3 */ { kind: 'assign', file, line: 43, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 44, column: 8, text: 'others != {}' },
-  /* 5 */ { kind: 'when', file, line: 47, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is nobody else' },
-  /* 6 */ { kind: 'when', file, line: 53, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'they are on one' },
-  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 8 */ { kind: 'if', file, line: 59, column: 8, text: 'config.forgets' },
-  /* 9 */ { kind: 'assign', file, line: 59, column: 25, text: 'highest := 0', field: 'highest' },
-  /* 10 */ { kind: 'when', file, line: 74, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
+  /* 0 */ { kind: 'assign', file, line: 68, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 74, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 45, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 3 */ { kind: 'assign', file, line: 47, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 48, column: 8, text: 'others != {}' },
+  /* 5 */ { kind: 'when', file, line: 51, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
+  /* 6 */ { kind: 'when', file, line: 57, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
+  /* 7 */ { kind: 'assign', file, line: 62, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 8 */ { kind: 'if', file, line: 63, column: 8, text: 'config.forgets' },
+  /* 9 */ { kind: 'assign', file, line: 63, column: 25, text: 'highest := 0', field: 'highest' },
+  /* 10 */ { kind: 'when', file, line: 78, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the sender is no longer on that ring' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -381,7 +388,7 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
   draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
 }
 
-/** spec/satellite/models/satellite.mu:25 */
+/** The sequencer, which forms the rings and orders their messages. (spec/satellite/models/satellite.mu:29) */
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | Part | Reunite,
   emits: never,
@@ -390,7 +397,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'satellite/models/satellite',
-  hash: 'b9aad46cea10e94cee3892914cf1b01f65067adc1f3a3ca308d417ee37a804ef',
+  hash: '6412766ed88fb96717df80dc20062195e52bb97352434757b5c6ec7ea66e3ecd',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -413,7 +420,7 @@ export interface OrderPortConfig {
   readonly rejoins: boolean
   /** These nodes have two votes. */
   readonly heavy: SortedSet<NodeId>
-  /** These nodes alone deliver a long message that was begun on the ring before. */
+  /** Only these nodes deliver a fragmented message that was begun on the previous ring. */
   readonly stragglers: SortedSet<NodeId>
 }
 
@@ -457,7 +464,7 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:99 */
+/** spec/satellite/models/satellite.mu:103 */
 function onStartOfOrderPort(x: OrderPortWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
@@ -466,30 +473,30 @@ function onStartOfOrderPort(x: OrderPortWork): void {
   state.started = x.wrote(1, config.rejoins)
 }
 
-/** spec/satellite/models/satellite.mu:103 */
-function onTell(x: OrderPortWork, { word }: Tell): void {
+/** spec/satellite/models/satellite.mu:107 */
+function onTell(x: OrderPortWork, { word: content }: Tell): void {
   const { config, state } = x
-  x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word }) }), config.order)
+  x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word: content }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:104 */
+/** spec/satellite/models/satellite.mu:108 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:105 */
+/** spec/satellite/models/satellite.mu:109 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
-    const { word } = load
-    x.emit(Told$({ kind: 'Told', word, from: from2 }))
+    const { word: content } = load
+    x.emit(Told$({ kind: 'Told', word: content, from: from2 }))
   } else {
     const { payload } = load
     x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
   }
 }
 
-/** spec/satellite/models/satellite.mu:111 */
+/** spec/satellite/models/satellite.mu:115 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, self, state } = x
   state.current = x.wrote(2, ring)
@@ -505,7 +512,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '122:17') - 1, '122:17'),
+    expected: int(int(2 * config.quorum, '126:17') - 1, '126:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
@@ -513,7 +520,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:127 */
+/** spec/satellite/models/satellite.mu:131 */
 function onStraggle(x: OrderPortWork): void {
   const { self } = x
   x.emit(Straggling$({ kind: 'Straggling', now: true }))
@@ -539,11 +546,11 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 100, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 112, column: 5, text: 'current := ring', field: 'current' },
-  /* 3 */ { kind: 'if', file, line: 115, column: 8, text: 'self in config.stragglers' },
-  /* 4 */ { kind: 'if', file, line: 125, column: 8, text: 'self in config.stragglers' },
+  /* 0 */ { kind: 'if', file, line: 104, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 105, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 116, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 119, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 129, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -556,7 +563,10 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
   draft: (before, write) => produce<OrderPortState, Open<OrderPortState>>(before, write),
 }
 
-/** A parent's end of it. (spec/satellite/models/satellite.mu:83) */
+/**
+ * A parent's interface to the sequencer. It emits the signals of Totem and votequorum.
+ * (spec/satellite/models/satellite.mu:87)
+ */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   hears: Tell | Multicast | Straggle,
   emits: Told | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
@@ -565,7 +575,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'satellite/models/satellite',
-  hash: '3fc045a1766d9a7394d7c050276d663971b8060f4074887f565268965a621fea',
+  hash: '8a688a45818f1756271c9852ffffd926cac8507d3b22699ffb2408c6c870dba1',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -617,10 +627,10 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:140 */
+/** spec/satellite/models/satellite.mu:144 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '141:13'))
+  state.said = x.wrote(0, int(state.said + 1, '145:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -631,7 +641,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 141, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 145, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -643,7 +653,10 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
   draft: (before, write) => produce<SatelliteTalkerState, Open<SatelliteTalkerState>>(before, write),
 }
 
-/** A process that never says the same twice. (spec/satellite/models/satellite.mu:136) */
+/**
+ * A process that multicasts notes with increasing numbers, also across restarts.
+ * (spec/satellite/models/satellite.mu:140)
+ */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
   emits: Multicast,
@@ -652,7 +665,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'satellite/models/satellite',
-  hash: '2ccf2f60cb3cf2320cfbfe3f63075af3e96d9565c798dcd21cd597709a5a118d',
+  hash: '981c4cce9918eab3037b3494c82b054287797d2702d940967da425e39de5a0e0',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -709,21 +722,21 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:158 */
-function onAttached(x: BondsWork, { parent, bond }: Attached, node: NodeId): void {
+/** spec/satellite/models/satellite.mu:163 */
+function onAttached(x: BondsWork, { parent, bond: epoch }: Attached, node: NodeId): void {
   const { state } = x
-  x.assert(0, 'later', comesLater(get(state.bonds, node), bond))
-  state.bonds = x.wrote(1, put(state.bonds, node, bond))
+  x.assert(0, 'later', comesLater(get(state.bonds, node), epoch))
+  state.bonds = x.wrote(1, put(state.bonds, node, epoch))
 }
 
-/** spec/satellite/models/satellite.mu:162 */
-function onReached(x: BondsWork, { place }: Reached, node: NodeId): void {
+/** spec/satellite/models/satellite.mu:167 */
+function onReached(x: BondsWork, { place: sequence }: Reached, node: NodeId): void {
   const { state } = x
-  x.assert(2, 'onwards', comesLater(get(state.reached, node), place))
-  state.reached = x.wrote(3, put(state.reached, node, place))
+  x.assert(2, 'onwards', comesLater(get(state.reached, node), sequence))
+  state.reached = x.wrote(3, put(state.reached, node, sequence))
 }
 
-/** spec/satellite/models/satellite.mu:166 */
+/** spec/satellite/models/satellite.mu:171 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -736,11 +749,11 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 159, column: 19, text: 'comesLater(get(bonds, node), bond)' },
-  /* 1 */ { kind: 'assign', file, line: 160, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 163, column: 21, text: 'comesLater(get(reached, node), place)' },
-  /* 3 */ { kind: 'assign', file, line: 164, column: 5, text: 'reached[node] := place', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 166, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 164, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
+  /* 1 */ { kind: 'assign', file, line: 165, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 168, column: 21, text: 'comesLater(get(reached, node), sequence)' },
+  /* 3 */ { kind: 'assign', file, line: 169, column: 5, text: 'reached[node] := sequence', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 171, column: 22, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -754,14 +767,14 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 }
 
 /**
- * A satellite has one bond after the other, also over restarts, and goes on in the order.
- * (spec/satellite/models/satellite.mu:153)
+ * A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
+ * (spec/satellite/models/satellite.mu:158)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'satellite/models/satellite',
-  hash: 'c14d9c8655dc3fe1b919c591b16f704efba70664b0bfee5db7514809757ecbba',
+  hash: '12bc0be5e5e20ca11e2db3d99718ff350119cd4f706d316cc29a0f20fb44b791',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -814,7 +827,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:174 */
+/** spec/satellite/models/satellite.mu:179 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -825,7 +838,7 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/satellite/models/satellite.mu:177 */
+/** spec/satellite/models/satellite.mu:182 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -838,8 +851,8 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 175, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 177, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 180, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 182, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -851,12 +864,15 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
   draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
 }
 
-/** What each satellite that is quorate shows its clients. (spec/satellite/models/satellite.mu:170) */
+/**
+ * Records the quorum state that each quorate satellite reports to its clients.
+ * (spec/satellite/models/satellite.mu:175)
+ */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'satellite/models/satellite',
-  hash: '49a2acaf30c7adf65e23b246570fb731d1022623da2adef0d2fe1f7dfd02be2e',
+  hash: 'edf06484c355500a71c620aeeb4e138c8cf901a967843ea43d35e858ee3b97b8',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -876,10 +892,13 @@ export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
 export interface BeyondConfig {}
 
 export interface BeyondState {
-  /** What each node heard, the latest last. */
+  /** The notes that each node has delivered, oldest first. */
   readonly heard: SortedMap<NodeId, List<Remark>>
   readonly satellites: SortedSet<NodeId>
-  /** Who was told that something is missing, and who has heard nothing since that, or since it started anew. */
+  /**
+   * `missing` has the satellites that were notified of a gap. `unsure` has the nodes that have delivered no note since a gap or a
+   * restart.
+   */
   readonly missing: SortedSet<NodeId>
   readonly unsure: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
@@ -922,20 +941,20 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:198 */
+/** spec/satellite/models/satellite.mu:204 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:199 */
+/** spec/satellite/models/satellite.mu:205 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:203 */
+/** spec/satellite/models/satellite.mu:209 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -944,7 +963,7 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:208 */
+/** spec/satellite/models/satellite.mu:214 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
@@ -973,18 +992,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 198, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 200, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 201, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 204, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 206, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 206, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 209, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 212, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 214, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 217, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 218, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 219, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 204, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 206, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 207, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 210, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 212, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 212, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 215, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 218, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 220, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 223, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 224, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 225, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1003,12 +1022,15 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/** What satellites hear of each other. (spec/satellite/models/satellite.mu:189) */
+/**
+ * Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites.
+ * (spec/satellite/models/satellite.mu:194)
+ */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'satellite/models/satellite',
-  hash: '1b671d6b763caf9ff04c2cb68d92cd265f7aba1bc4fbc6d669e28ece14bdc790',
+  hash: '36730c970d39d21f0c4e6199a9da0884a9a154a143526d7101c12610e2960cb3',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -1057,7 +1079,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:233 */
+/** spec/satellite/models/satellite.mu:239 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -1069,7 +1091,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 233, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 239, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -1080,14 +1102,14 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
 }
 
 /**
- * As long as parents remember enough, nothing is missing, whoever dies.
- * (spec/satellite/models/satellite.mu:232)
+ * No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough.
+ * (spec/satellite/models/satellite.mu:238)
  */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'satellite/models/satellite',
-  hash: '5b496bfd4be08e42473b2e17fb34419f5aef76d05fb9c7127d0bbbdd2c34dac8',
+  hash: '1d311291e1f66b3e6002069e201d37ff0e0eaaaafc1c2b1748ed4a1ef1a73905',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

@@ -523,7 +523,7 @@ const rulesOfReplicatingSite: Rules<ReplicatingSiteConfig, ReplicatingSiteState>
 }
 
 /**
- * A site's CIB, and what `src/runtime/tickets/replication` does around the decisions.
+ * A site's CIB, and the steps that `src/runtime/tickets/replication` performs around the decisions.
  * (spec/ticket/models/config-replication.mu:32)
  */
 export const ReplicatingSite: Machine<ReplicatingSiteConfig, ReplicatingSiteState, {

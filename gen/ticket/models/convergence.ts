@@ -19,8 +19,8 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Renewing, RenewingShape, type Update, UpdateShape } from '../../ticket/ticket.ts'
 
 /**
- * Members that miss a grant or a revoke, checked against `ticket/properties/convergence`. Nodes 1 and 2 are sites, and 3 is the arbitrator. Site 1
- * owns the ticket when a search begins. Each event of a schedule happens at any time.
+ * Members that miss a grant or a revoke, checked against `ticket/properties/convergence`. Nodes 1 and 2 are sites, and 3 is the
+ * arbitrator. Site 1 owns the ticket when a search begins. Each event of a schedule happens at any time.
  */
 
 const file = 'spec/ticket/models/convergence.mu'
@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '59f40b63d4df5074d46cb5dcecd09ae1144f8d494d5efd9335acf77c972dd177',
+  hash: '69019f1fa9f193d105a56fdcd3ed9cdc62bc18922d46036f4ea34b21564916c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

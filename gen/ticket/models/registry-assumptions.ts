@@ -116,14 +116,14 @@ const rulesOfForger: Rules<ForgerConfig, ForgerState> = {
 }
 
 /**
- * Whoever can replay datagrams, or has booth's shared key, acknowledges in another member's name.
+ * An attacker who can replay datagrams, or has booth's shared key, acknowledges in another member's name.
  * (spec/ticket/models/registry-assumptions.mu:19)
  */
 export const Forger: Machine<ForgerConfig, ForgerState, { hears: Replay, emits: never, messages: Ack }> = {
   kind: 'machine',
   name: 'Forger',
   module: 'ticket/models/registry-assumptions',
-  hash: '2d373c76e738096680da21640c0a83594fa1d12dfc8e8cc91402853c434b3e73',
+  hash: 'bad99a6e5b47eacdefc37976c3e7b07fd1c110d7fbfdce97850df9afb1137b58',
   config: settingsOfForger.fields,
   phases: [],
   state: rulesOfForger.state,
@@ -242,7 +242,7 @@ export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   kind: 'machine',
   name: 'SiteNode',
   module: 'ticket/models/registry-assumptions',
-  hash: '4ea8b0f956eb4c3bdceaff549badb0c0c3642eda2337a0640c73b6a2ec7cb7a5',
+  hash: 'de979c7e03d2e18949dd65653c4d81ad2765bb40a4d9b0dd007f3d7394bf305e',
   config: settingsOfSiteNode.fields,
   phases: [],
   state: rulesOfSiteNode.state,

@@ -49,7 +49,7 @@ import {
 
 /**
  * The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
- * clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1.
+ * clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1. `registry-floating` has the models with a floating member.
  */
 
 const file = 'spec/ticket/models/registry.mu'
@@ -217,7 +217,7 @@ function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void
 /** spec/ticket/models/registry.mu:32 */
 function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: NodeId): void {
   const { state } = x
-  if (!x.asked(5, granted)) return x.refuse(5) // it is revoked there
+  if (!x.asked(5, granted)) return x.refuse(5) // the ticket is revoked at that site
   x.assert(6, 'termsNeverDecrease', term >= state.latest)
   x.assert(7, 'neverToBidZero', !has(state.unwilling, node))
   x.assert(8, 'staysRevoked', !state.revoked)
@@ -254,7 +254,7 @@ const sitesOfOwnership: readonly Site[] = [
   /* 2 */ { kind: 'assert', file, line: 26, column: 33, text: 'node != 3' },
   /* 3 */ { kind: 'assign', file, line: 27, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
   /* 4 */ { kind: 'assign', file, line: 30, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
-  /* 5 */ { kind: 'when', file, line: 33, column: 10, text: 'granted', reason: 'it is revoked there' },
+  /* 5 */ { kind: 'when', file, line: 33, column: 10, text: 'granted', reason: 'the ticket is revoked at that site' },
   /* 6 */ { kind: 'assert', file, line: 34, column: 32, text: 'term >= latest' },
   /* 7 */ { kind: 'assert', file, line: 35, column: 28, text: 'node not in unwilling' },
   /* 8 */ { kind: 'assert', file, line: 36, column: 26, text: 'not revoked' },
@@ -282,7 +282,7 @@ export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'ticket/models/registry',
-  hash: 'c62e9fd1805ba6970b13d20b08e744183ec9e8f3b8c709be6d0e5ba18f413678',
+  hash: '623352cfbdf7031038915eb8d929b1ae974a402ef751d7846b3990c0d67ca009',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -391,7 +391,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'ticket/models/registry',
-  hash: '13c2493cfc93808749bb8d3cdfc6c4046caa55b3c67738c4cef9ab45dfabb056',
+  hash: '045986351c9b44bfa755849012d37ab859fa127281d8236e44abbe16de232289',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -517,7 +517,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry',
-  hash: '3be8391b5137ba0525f3161187110fac3b8ca471a48f5e0c5f7c78994c4972ff',
+  hash: '8ea1caaeb68224e6b50fd59facefcbd1cd665e0fb696f78e7fb0ce7aea5b47b0',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,
@@ -588,7 +588,7 @@ function onWriteTicketOfStopwatch(x: StopwatchWork, { granted }: WriteTicket): v
 
 /** spec/ticket/models/registry.mu:100 */
 function onWaited(x: StopwatchWork): void {
-  x.ignore('it only measures the time')
+  x.ignore('the timer only measures time')
 }
 
 const settingsOfStopwatch: Settings<StopwatchConfig> = {
@@ -612,7 +612,7 @@ const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
 }
 
 /**
- * Notes a grant that is written within 5 s of an operator's asking for it.
+ * Records whether a grant is written within 5 s of the operator's request.
  * (spec/ticket/models/registry.mu:91)
  */
 export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
@@ -623,7 +623,7 @@ export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   kind: 'machine',
   name: 'Stopwatch',
   module: 'ticket/models/registry',
-  hash: '5eeb8a4689160d8814441e4f9bfe8c3401b6df1a062cbd984db195b450f81bf3',
+  hash: '5b815e059594c534391c1651ac1bbd23d3c3064666749d8d500c92926a08c3f7',
   config: settingsOfStopwatch.fields,
   phases: [],
   state: rulesOfStopwatch.state,

@@ -21,8 +21,8 @@ import { type CibSurvey, CibSurveyShape, type CibSurveyed, CibSurveyedShape } fr
 import { type ClusterSurvey, type ClusterSurveyed, ClusterSurveyedShape } from '../../ticket/site-status.ts'
 
 /**
- * A site whose cluster is down while its member runs: shut down, shut down in maintenance mode, or not started after a reboot. Nodes are
- * numbered as in `sites`, and nobody bids.
+ * A site whose cluster is down while its member runs: shut down, shut down in maintenance mode, or not started after a reboot. Nodes
+ * are numbered as in `sites`, and no site bids.
  */
 
 const file = 'spec/ticket/models/site-outages.mu'
@@ -127,7 +127,7 @@ export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   kind: 'machine',
   name: 'Surveyor',
   module: 'ticket/models/site-outages',
-  hash: 'ab5f6f5e03ea54e64a51c201895a8e19740e63fb8794230906662d663e91335e',
+  hash: 'c4bd07618a6ad2d66e2e5d32e450e6f7bb71a9961f53ae845a9356d056ea31a7',
   config: settingsOfSurveyor.fields,
   phases: [],
   state: rulesOfSurveyor.state,
@@ -209,7 +209,7 @@ export const Crashes: Machine<CrashesConfig, CrashesState> = {
   kind: 'monitor',
   name: 'Crashes',
   module: 'ticket/models/site-outages',
-  hash: '31c994fb5f8e82b8e9dd57882c0911aa3133514f93ef59f878cded27e0fbae83',
+  hash: '087093127c1d9dd6de97eae7b9b11cb4ed46159dc0ba5118f599706067f1bcdb',
   config: settingsOfCrashes.fields,
   phases: [],
   state: rulesOfCrashes.state,

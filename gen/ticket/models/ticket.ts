@@ -19,8 +19,8 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type GrantTicket, GrantTicketShape } from '../../ticket/ticket.ts'
 
 /**
- * Two sites and an arbitrator, with clocks: site 1 owns the ticket when a search begins, and is then cut off. What `granted` says is
- * what stands in the CIB of a site, and so what it runs.
+ * Two sites and an arbitrator, with clocks. Site 1 owns the ticket when a search begins, and is then cut off. A site with `granted`
+ * has the ticket in its CIB, and so runs the service.
  */
 
 const file = 'spec/ticket/models/ticket.mu'
@@ -78,12 +78,12 @@ const rules: Rules<OperatorConfig, OperatorState> = {
   draft: (before, write) => produce<OperatorState, Open<OperatorState>>(before, write),
 }
 
-/** An operator gives the ticket to this site as soon as it is up. (spec/ticket/models/ticket.mu:9) */
+/** An operator grants the ticket to this site as soon as it is up. (spec/ticket/models/ticket.mu:9) */
 export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, emits: GrantTicket, messages: never }> = {
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: 'a656f44af577fedc095c25d52581cf1a4b517a68e1e02fe57566d5d9d9f683ed',
+  hash: 'e3e0b20c67f3d97942c09dc1a1e7d53116d032d334704f625e68cc25713b60fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

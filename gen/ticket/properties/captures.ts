@@ -33,15 +33,15 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type DrainTicket, DrainTicketShape, type WriteTicket, WriteTicketShape } from '../../ticket/ticket.ts'
 
 /**
- * What a capture of booth may show of one ticket: never two owners. A site owns it from the moment in which a majority has
- * acknowledged its heartbeat, for a whole lease, or until it gives it back. Times are those of the capture.
+ * The invariant for a packet capture of booth: a ticket never has two owners. A site owns it from the moment at which a majority has
+ * acknowledged its heartbeat, for a whole lease or until it gives the ticket up. Times are those of the capture.
  */
 
 const file = 'spec/ticket/properties/captures.mu'
 const { int, valueAt } = partialOps(file)
 
 /**
- * First of all: how many members speak in the capture, and the longest lease that is told in it; none of a manual ticket.
+ * The first signal: the number of members that send in the capture, and the longest lease in it. A manual ticket has no lease.
  * (spec/ticket/properties/captures.mu:7)
  */
 export type TicketWatched = Rec & {
@@ -53,7 +53,7 @@ export type TicketWatched = Rec & {
 /** spec/ticket/properties/captures.mu:8 */
 export type HeartbeatSent = Rec & { readonly kind: 'HeartbeatSent' }
 
-/** Heard at the member that acknowledges. (spec/ticket/properties/captures.mu:10) */
+/** Emitted at the member that acknowledges. (spec/ticket/properties/captures.mu:10) */
 export type HeartbeatAcked = Rec & { readonly kind: 'HeartbeatAcked'; readonly owner: NodeId; readonly time: number }
 
 /** spec/ticket/properties/captures.mu:11 */
@@ -99,7 +99,7 @@ export interface TicketLawsState {
   readonly members: number
   readonly lease: number | null
   readonly acked: SortedMap<NodeId, SortedSet<NodeId>>
-  /** Until when; without an end for a manual ticket. */
+  /** The end of each owner's lease, or `None` for a manual ticket. */
   readonly owners: SortedMap<NodeId, number | null>
   readonly armed: SortedSet<Named>
 }
@@ -220,7 +220,7 @@ export const TicketLaws: Machine<TicketLawsConfig, TicketLawsState> = {
   kind: 'monitor',
   name: 'TicketLaws',
   module: 'ticket/properties/captures',
-  hash: 'f1ef7a9618a6f15dce560eaeb1e012dddd299730c27fc5f5128e1193cda17d79',
+  hash: '19f04a9fdd5f6d52887b0510e14f9a5c9e116d53459e619d01a0ed83294030ea',
   config: settingsOfTicketLaws.fields,
   phases: [],
   state: rulesOfTicketLaws.state,
@@ -293,7 +293,7 @@ function onDrainTicket(x: GrantsApartWork, { validFor }: DrainTicket, node: Node
 function onWriteTicket(x: GrantsApartWork, { granted, validFor }: WriteTicket, node: NodeId): void {
   const { state } = x
   state.until = x.wrote(2, dropKeys(state.until, setOf<NodeId>([node])))
-  if (!x.asked(3, granted)) return x.refuse(3) // it is revoked there
+  if (!x.asked(3, granted)) return x.refuse(3) // the ticket is revoked at that site
   x.assert(4, 'oneOwner', state.until.values.every(end => end <= state.now))
   state.until = x.wrote(5, put(state.until, node, int(state.now + validFor, '56:20')))
 }
@@ -308,7 +308,7 @@ const sitesOfGrantsApart: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 50, column: 33, text: 'now := time', field: 'now' },
   /* 1 */ { kind: 'assign', file, line: 51, column: 38, text: 'until[node] := now + validFor', field: 'until' },
   /* 2 */ { kind: 'assign', file, line: 53, column: 5, text: 'until := until - { node }', field: 'until' },
-  /* 3 */ { kind: 'when', file, line: 54, column: 10, text: 'granted', reason: 'it is revoked there' },
+  /* 3 */ { kind: 'when', file, line: 54, column: 10, text: 'granted', reason: 'the ticket is revoked at that site' },
   /* 4 */ { kind: 'assert', file, line: 55, column: 22, text: 'forall _, end in until: end <= now' },
   /* 5 */ { kind: 'assign', file, line: 56, column: 5, text: 'until[node] := now + validFor', field: 'until' },
 ]
@@ -331,7 +331,7 @@ export const GrantsApart: Machine<GrantsApartConfig, GrantsApartState> = {
   kind: 'monitor',
   name: 'GrantsApart',
   module: 'ticket/properties/captures',
-  hash: '76c5ad5c4a65332b66107b6663d92eae9ba940b2def125e87356a2e1f9da5bb5',
+  hash: 'fcba21bab242eb79a7a6a9321f3cb1047bba44532ca2bd57a433b0b9d49f3cab',
   config: settingsOfGrantsApart.fields,
   phases: [],
   state: rulesOfGrantsApart.state,

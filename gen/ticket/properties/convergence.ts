@@ -20,13 +20,13 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Answered, AnsweredShape, type Result, type WriteTicket, WriteTicketShape } from '../../ticket/ticket.ts'
 
 /**
- * The liveness guarantee of tickets: once faults end, all members agree on the owner, and the service runs at one site if any site
- * can run it. That it never runs at two is `ActiveOnce` in `promises`.
+ * The liveness guarantee of tickets: once faults end, all members agree on the owner, and the service runs at one site if any site can
+ * run it. `ActiveOnce` in `cluster/properties` states that it never runs at two.
  *
  * Assumptions:
  *
  * - A majority of the members is up and connected. Other members, and the clusters of sites, may stay down. For a manual ticket all
- * members are up, since they believe only what a site says about itself.
+ * members are up, since they believe only a site's report about itself.
  * - A site can run the service if its member is up, its cluster has quorum, it does not bid 0, and its conditions pass.
  * - The ticket is in use: a grant has succeeded, and no revoke was requested since. A manual ticket never fails over.
  * - No owner has to keep the ticket for safety. It has to while its resources may be active and it cannot see them stop: its cluster
@@ -137,7 +137,7 @@ export const TicketConverges: Machine<TicketConvergesConfig, TicketConvergesStat
   kind: 'monitor',
   name: 'TicketConverges',
   module: 'ticket/properties/convergence',
-  hash: '9c390787f261deb233661ae5df616241ad5375fa228726e235fb40e754f09927',
+  hash: 'eca8bf735e6b89353fca9c3f178855f8d4a09c8b39aa50ce751b0c5ed53897da',
   config: settingsOfTicketConverges.fields,
   phases: [],
   state: rulesOfTicketConverges.state,
@@ -244,7 +244,7 @@ export const TicketUse: Machine<TicketUseConfig, TicketUseState> = {
   kind: 'monitor',
   name: 'TicketUse',
   module: 'ticket/properties/convergence',
-  hash: '418eec023898e59eee7634a827418a0390ee33f6ba0efc3ad4749e612efb123e',
+  hash: 'ff6252f07f6e69bd030035e17087d316b995e175c36b7bb0d82c0c2aaab69644',
   config: settingsOfTicketUse.fields,
   phases: [],
   state: rulesOfTicketUse.state,

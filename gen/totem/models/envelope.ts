@@ -61,15 +61,14 @@ import {
 } from '../../totem/envelope.ts'
 
 /**
- * Sessions on a network that belongs to the adversary: it hears everything and delivers it to anybody, in any order, as often
- * and as late as it likes, or never; it makes up datagrams, but no tag. What was ever sent may come again, to a node in its
- * next life too.
+ * Models of `Sessions` on a network that an adversary controls. It records every datagram and can deliver it to any node, in any
+ * order, any number of times or never, even after the receiver has restarted. It can forge datagrams, but no authentication tags.
  */
 
 const file = 'spec/totem/models/envelope.mu'
 const { int, itemAt, valueAt } = partialOps(file)
 
-/** spec/totem/models/envelope.mu:8 */
+/** spec/totem/models/envelope.mu:7 */
 export type Datagram = Rec & {
   readonly kind: 'Datagram'
   readonly sender: NodeId
@@ -77,16 +76,13 @@ export type Datagram = Rec & {
   readonly content: Content
 }
 
-/**
- * A choice of the adversary: something that says to be of this node, and is not.
- * (spec/totem/models/envelope.mu:11)
- */
+/** The adversary forges a datagram that claims to come from this node. (spec/totem/models/envelope.mu:10) */
 export type Forge = Rec & { readonly kind: 'Forge'; readonly of: NodeId }
 
-/** Who of two knows the other. (spec/totem/models/envelope.mu:57) */
+/** Identifies one node's view of one peer. (spec/totem/models/envelope.mu:57) */
 export type Side = Rec & { readonly at: NodeId; readonly peer: NodeId }
 
-/** A choice of the world: somebody here wants to speak to that node. (spec/totem/models/envelope.mu:202) */
+/** Input from the environment: this node has data for that peer. (spec/totem/models/envelope.mu:202) */
 export type Insist = Rec & { readonly kind: 'Insist'; readonly peer: NodeId }
 
 export const DatagramShape: RecordShape = {
@@ -131,7 +127,7 @@ const Outgoing$ = maker<Outgoing>('kind', 'receiver')
 const Sealed$ = maker<Sealed>('key', 'sender', 'receiver', 'sending', 'receiving', 'counter')
 
 /**
- * Sealed between the same sessions, whichever the key, and not before the other.
+ * Tests whether `a` belongs to the same sessions as `b`, under any key, and has at least its counter.
  * (spec/totem/models/envelope.mu:49)
  */
 export function overtook(a: Sealed, b: Sealed): boolean {
@@ -184,7 +180,7 @@ function reactOfWiretap(name: string): Reaction<WiretapWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/envelope.mu:18 */
+/** spec/totem/models/envelope.mu:17 */
 function onGreet(x: WiretapWork, { key, receiver, session, challenge, answer }: Greet): void {
   const { config, self } = x
   const hello = Hello$({ kind: 'Hello', receiver, session, challenge, answer })
@@ -194,7 +190,7 @@ function onGreet(x: WiretapWork, { key, receiver, session, challenge, answer }: 
   )
 }
 
-/** spec/totem/models/envelope.mu:22 */
+/** spec/totem/models/envelope.mu:21 */
 function onSeal(x: WiretapWork, { of: of2 }: Seal): void {
   const { config, self } = x
   x.send(
@@ -203,12 +199,12 @@ function onSeal(x: WiretapWork, { of: of2 }: Seal): void {
   )
 }
 
-/** spec/totem/models/envelope.mu:25 */
+/** spec/totem/models/envelope.mu:24 */
 function onDatagram(x: WiretapWork, { sender, key, content }: Datagram): void {
   x.emit(Arrived$({ kind: 'Arrived', sender, key, content }))
 }
 
-/** spec/totem/models/envelope.mu:26 */
+/** spec/totem/models/envelope.mu:25 */
 function onForge(x: WiretapWork, { of: of2 }: Forge): void {
   x.emit(Arrived$({ kind: 'Arrived', sender: of2, key: 1, content: Data$({ kind: 'Data', of: null }) }))
 }
@@ -231,8 +227,8 @@ const rulesOfWiretap: Rules<WiretapConfig, WiretapState> = {
 }
 
 /**
- * The wire. What goes out is on its way to its receiver, and to all whom the adversary sends it too.
- * (spec/totem/models/envelope.mu:14)
+ * The network. Each datagram goes to its receiver, and to the `others` to which the adversary copies it.
+ * (spec/totem/models/envelope.mu:13)
  */
 export const Wiretap: Machine<WiretapConfig, WiretapState, {
   hears: Greet | Seal | Forge,
@@ -300,7 +296,7 @@ function reactOfChance(name: string): Reaction<ChanceWork> {
 /** spec/totem/models/envelope.mu:38 */
 function onDraw(x: ChanceWork, { purpose }: Draw): void {
   const { config, self, state } = x
-  // there are no more in this model
+  // the model's random numbers are used up
   if (!x.asked(0, state.drawn < size(valueAt(config.numbers, self, '39:23')))) return x.refuse(0)
   const value = itemAt(valueAt(config.numbers, self, '40:17'), state.drawn, '40:17')
   state.drawn = x.wrote(1, int(state.drawn + 1, '41:14'))
@@ -320,7 +316,7 @@ const settingsOfChance: Settings<ChanceConfig> = {
 }
 
 const sitesOfChance: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 39, column: 10, text: 'drawn < size(config.numbers[self])', reason: 'there are no more in this model' },
+  /* 0 */ { kind: 'when', file, line: 39, column: 10, text: 'drawn < size(config.numbers[self])', reason: 'the model\'s random numbers are used up' },
   /* 1 */ { kind: 'assign', file, line: 41, column: 5, text: 'drawn := drawn + 1', field: 'drawn' },
 ]
 
@@ -334,14 +330,14 @@ const rulesOfChance: Rules<ChanceConfig, ChanceState> = {
 }
 
 /**
- * What nobody can guess: never the same twice, not in any life. Who has drawn all its numbers challenges nobody any more.
- * (spec/totem/models/envelope.mu:30)
+ * The random number generator. It never repeats a number, even across restarts. A node that has used up its numbers sends no new
+ * challenges. (spec/totem/models/envelope.mu:30)
  */
 export const Chance: Machine<ChanceConfig, ChanceState, { hears: Draw, emits: Drawn, messages: never }> = {
   kind: 'machine',
   name: 'Chance',
   module: 'totem/models/envelope',
-  hash: '567eb4908ad585bf34fb8093cca002761a8f3f812b69e79e1c9be1e47adb6c8c',
+  hash: '3f146379025c514c688e173ea382ea30d3444267827c71f631acb31cf715d561',
   config: settingsOfChance.fields,
   phases: [],
   state: rulesOfChance.state,
@@ -363,11 +359,11 @@ export interface PromisesConfig {}
 export interface PromisesState {
   readonly sealed: SortedSet<Sealed>
   readonly admitted: SortedSet<Sealed>
-  /** By node: the sessions of its lives, in their order. */
+  /** The sessions of each node's incarnations, in order. */
   readonly lives: SortedMap<NodeId, List<string>>
-  /** The session of the peer that was proved last in this life. */
+  /** The peer's session that the node's current incarnation proved last. */
   readonly known: SortedMap<Side, string>
-  /** What arrived and is not decided on yet. */
+  /** The datagram that has arrived at each node and is neither admitted nor dropped yet. */
   readonly arrived: SortedMap<NodeId, Content>
   readonly armed: SortedSet<Named>
 }
@@ -535,7 +531,7 @@ const rulesOfPromises: Rules<PromisesConfig, PromisesState> = {
   draft: (before, write) => produce<PromisesState, Open<PromisesState>>(before, write),
 }
 
-/** What sealed datagrams promise. (spec/totem/models/envelope.mu:60) */
+/** The safety properties of sealed datagrams. (spec/totem/models/envelope.mu:60) */
 export const Promises: Machine<PromisesConfig, PromisesState> = {
   kind: 'monitor',
   name: 'Promises',
@@ -640,7 +636,7 @@ const rulesOfPatience: Rules<PatienceConfig, PatienceState> = {
 }
 
 /**
- * While no time passes a node greets another of its own accord once in a life.
+ * While no timer fires, each incarnation sends at most one unsolicited `Hello` to each peer.
  * (spec/totem/models/envelope.mu:123)
  */
 export const Patience: Machine<PatienceConfig, PatienceState> = {
@@ -753,8 +749,8 @@ const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
 }
 
 /**
- * Who has much to say, and always more: to whom it does not know, and to whom it believes to know. Its words have a
- * counter that no window admits, so that they need not be told apart. (spec/totem/models/envelope.mu:206)
+ * An application that always has more data, whether or not the peer's session is proved. Its datagrams have a counter that no window
+ * admits, which keeps them identical and the state space finite. (spec/totem/models/envelope.mu:206)
  */
 export const Insistent: Machine<InsistentConfig, InsistentState, {
   hears: Insist | Drawn | Acquainted,

@@ -55,24 +55,24 @@ import {
 } from '../../totem/types.ts'
 
 /**
- * Order and recovery: members say things while rings form, break and merge. The properties of extended virtual synchrony
- * (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual ExtendedSynchrony", 1994) as a monitor over what every node is told.
+ * Models of ordering and recovery: members multicast while rings form, break and merge. A monitor checks each node's deliveries
+ * against the properties of extended virtual synchrony (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual Synchrony", 1994).
  */
 
 const file = 'spec/totem/models/evs-order.mu'
 const { int } = partialOps(file)
 
-/** A choice of the world: this node has something to say. (spec/totem/models/evs-order.mu:10) */
+/** Input from the environment: this node multicasts a message. (spec/totem/models/evs-order.mu:10) */
 export type Say = Rec & { readonly kind: 'Say' }
 
-/** Where a message is in the order of all. (spec/totem/models/evs-order.mu:33) */
+/** Identifies a message by its ring and sequence number. (spec/totem/models/evs-order.mu:33) */
 export type Place = Rec & { readonly ring: Ring; readonly seq: number }
 
 /** Two regular configurations with a transitional one between them. (spec/totem/models/evs-order.mu:35) */
 export type Passage = Rec & { readonly old: Ring; readonly came: SortedSet<NodeId>; readonly new: Ring }
 
 /**
- * What was delivered, so many of it in the regular configuration and the rest in the transitional one.
+ * The delivered messages. The first `regular` of them belong to the regular configuration, and the rest to the transitional one.
  * (spec/totem/models/evs-order.mu:37)
  */
 export type Heard = Rec & { readonly all: List<Place>; readonly regular: number }
@@ -197,7 +197,7 @@ const rulesOfTalker: Rules<TalkerConfig, TalkerState> = {
 }
 
 /**
- * A service that says what it is told to, once its ring has all members, and has nothing to synchronise.
+ * A service that multicasts on request once its ring has all members. It has no state to synchronise.
  * (spec/totem/models/evs-order.mu:13)
  */
 export const Talker: Machine<TalkerConfig, TalkerState, {
@@ -228,17 +228,17 @@ export const Talker: Machine<TalkerConfig, TalkerState, {
 export interface ExtendedSynchronyConfig {}
 
 export interface ExtendedSynchronyState {
-  /** What was given a place, by whom, and its text. */
+  /** Every message that has received a sequence number. */
   readonly placed: SortedMap<Place, Mcasted>
-  /** By node: its last regular configuration, the transitional one after it, and what it was told in both. */
+  /** By node: its last regular configuration, the transitional one after it, and the messages delivered in both. */
   readonly regular: SortedMap<NodeId, Ring>
   readonly came: SortedMap<NodeId, SortedSet<NodeId>>
   readonly told: SortedMap<NodeId, List<Place>>
-  /** By node, how much of that in the regular one, once it is over. */
+  /** By node: how many of those messages were delivered in the regular configuration, once that has ended. */
   readonly regularly: SortedMap<NodeId, number>
-  /** What was delivered on the way from one regular configuration to the next, by whoever went it first. */
+  /** The messages delivered in each configuration change, by the first node that completed it. */
   readonly passages: SortedMap<Passage, Heard>
-  /** What somebody was told as safe in a regular configuration. */
+  /** The messages that some node has delivered as safe in a regular configuration. */
   readonly safely: SortedSet<Place>
   readonly armed: SortedSet<Named>
 }
@@ -330,7 +330,7 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
   const { state } = x
   const before2 = get(state.told, node) ?? List.of<Place>()
   const old = get(state.regular, node)
-  if (old === null) {} else {
+  if (old !== null) {
     const along = get(state.came, node) ?? emptySet<NodeId>()
     x.assert(
       12,
@@ -352,7 +352,7 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
         p3 => same(p3.old, old) && same(p3.new, ring) && meets(p3.came, along) && !same(p3.came, along)
       ),
     )
-  }
+  } else {}
   state.regular = x.wrote(18, put(state.regular, node, ring))
   state.came = x.wrote(19, dropKeys(state.came, setOf<NodeId>([node])))
   state.regularly = x.wrote(20, dropKeys(state.regularly, setOf<NodeId>([node])))
@@ -363,7 +363,7 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
   state.safely = x.wrote(24, only(state.safely, p6 => has(rings, p6.ring)))
 }
 
-/** spec/totem/models/evs-order.mu:112 */
+/** spec/totem/models/evs-order.mu:110 */
 function onCrash(x: ExtendedSynchronyWork, node: NodeId): void {
   const { state } = x
   state.regular = x.wrote(25, dropKeys(state.regular, setOf<NodeId>([node])))
@@ -391,23 +391,23 @@ const sitesOfExtendedSynchrony: readonly Site[] = [
   /* 9 */ { kind: 'assign', file, line: 73, column: 39, text: 'safely := safely + { place }', field: 'safely' },
   /* 10 */ { kind: 'assign', file, line: 77, column: 5, text: 'came[node] := members', field: 'came' },
   /* 11 */ { kind: 'assign', file, line: 78, column: 5, text: 'regularly[node] := size(get(told, node) ?? [])', field: 'regularly' },
-  /* 12 */ { kind: 'assert', file, line: 89, column: 11, text: 'forall p, m in placed: p.ring == old and m.from == node implies m.body is Old(_) or p in before' },
-  /* 13 */ { kind: 'assert', file, line: 91, column: 28, text: 'forall p in safely: p.ring == old implies p in before' },
-  /* 14 */ { kind: 'assert', file, line: 94, column: 24, text: 'get(passages, passage) ?? heard == heard' },
-  /* 15 */ { kind: 'assign', file, line: 95, column: 9, text: 'passages[passage] := heard', field: 'passages' },
-  /* 16 */ { kind: 'assert', file, line: 96, column: 28, text: 'node in along' },
-  /* 17 */ { kind: 'assert', file, line: 98, column: 11, text: 'no p, b in passages: p.old == old and p.new == ring and p.came meets along and p.came != along' },
-  /* 18 */ { kind: 'assign', file, line: 101, column: 5, text: 'regular[node] := ring', field: 'regular' },
-  /* 19 */ { kind: 'assign', file, line: 102, column: 5, text: 'came := came - { node }', field: 'came' },
-  /* 20 */ { kind: 'assign', file, line: 103, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
-  /* 21 */ { kind: 'assign', file, line: 104, column: 5, text: 'told[node] := []', field: 'told' },
-  /* 22 */ { kind: 'assign', file, line: 107, column: 5, text: 'placed := { p: m for p, m in placed where p.ring in rings }', field: 'placed' },
-  /* 23 */ { kind: 'assign', file, line: 108, column: 5, text: 'passages := { p: b for p, b in passages where p.new in rings or p.old in rings }', field: 'passages' },
-  /* 24 */ { kind: 'assign', file, line: 109, column: 5, text: 'safely := { p for p in safely where p.ring in rings }', field: 'safely' },
-  /* 25 */ { kind: 'assign', file, line: 113, column: 5, text: 'regular := regular - { node }', field: 'regular' },
-  /* 26 */ { kind: 'assign', file, line: 114, column: 5, text: 'came := came - { node }', field: 'came' },
-  /* 27 */ { kind: 'assign', file, line: 115, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
-  /* 28 */ { kind: 'assign', file, line: 116, column: 5, text: 'told := told - { node }', field: 'told' },
+  /* 12 */ { kind: 'assert', file, line: 87, column: 9, text: 'forall p, m in placed: p.ring == old and m.from == node implies m.body is Old(_) or p in before' },
+  /* 13 */ { kind: 'assert', file, line: 90, column: 26, text: 'forall p in safely: p.ring == old implies p in before' },
+  /* 14 */ { kind: 'assert', file, line: 93, column: 22, text: 'get(passages, passage) ?? heard == heard' },
+  /* 15 */ { kind: 'assign', file, line: 94, column: 7, text: 'passages[passage] := heard', field: 'passages' },
+  /* 16 */ { kind: 'assert', file, line: 95, column: 26, text: 'node in along' },
+  /* 17 */ { kind: 'assert', file, line: 97, column: 9, text: 'no p, b in passages: p.old == old and p.new == ring and p.came meets along and p.came != along' },
+  /* 18 */ { kind: 'assign', file, line: 99, column: 5, text: 'regular[node] := ring', field: 'regular' },
+  /* 19 */ { kind: 'assign', file, line: 100, column: 5, text: 'came := came - { node }', field: 'came' },
+  /* 20 */ { kind: 'assign', file, line: 101, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
+  /* 21 */ { kind: 'assign', file, line: 102, column: 5, text: 'told[node] := []', field: 'told' },
+  /* 22 */ { kind: 'assign', file, line: 105, column: 5, text: 'placed := { p: m for p, m in placed where p.ring in rings }', field: 'placed' },
+  /* 23 */ { kind: 'assign', file, line: 106, column: 5, text: 'passages := { p: b for p, b in passages where p.new in rings or p.old in rings }', field: 'passages' },
+  /* 24 */ { kind: 'assign', file, line: 107, column: 5, text: 'safely := { p for p in safely where p.ring in rings }', field: 'safely' },
+  /* 25 */ { kind: 'assign', file, line: 111, column: 5, text: 'regular := regular - { node }', field: 'regular' },
+  /* 26 */ { kind: 'assign', file, line: 112, column: 5, text: 'came := came - { node }', field: 'came' },
+  /* 27 */ { kind: 'assign', file, line: 113, column: 5, text: 'regularly := regularly - { node }', field: 'regularly' },
+  /* 28 */ { kind: 'assign', file, line: 114, column: 5, text: 'told := told - { node }', field: 'told' },
 ]
 
 const rulesOfExtendedSynchrony: Rules<ExtendedSynchronyConfig, ExtendedSynchronyState> = {
@@ -438,7 +438,7 @@ export const ExtendedSynchrony: Machine<ExtendedSynchronyConfig, ExtendedSynchro
   kind: 'monitor',
   name: 'ExtendedSynchrony',
   module: 'totem/models/evs-order',
-  hash: 'bab1d80d1af8aa99ccb5d132fa1634f8d8cf35a2f90cff211b80fe4ae4521ed3',
+  hash: 'd98120557f2f6ac43713be26a15210564c5076d8c091b8ee74283cf7a35e87a7',
   config: settingsOfExtendedSynchrony.fields,
   phases: [],
   state: rulesOfExtendedSynchrony.state,

@@ -80,7 +80,7 @@ function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, no
   state.last = x.wrote(3, put(state.last, node, ring.seq))
 }
 
-/** Both rest on the stored ring sequence number. (spec/totem/models/evs.mu:23) */
+/** Both properties depend on the stored ring sequence number. (spec/totem/models/evs.mu:23) */
 function onStateLost(x: RingIdsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(4, dropKeys(state.last, setOf<NodeId>([node])))
@@ -117,7 +117,7 @@ const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
 }
 
 /**
- * A ring id is minted once and means one set of members; a node's rings only rise, across crashes too.
+ * A ring id is created once and has one set of members. A node's ring sequence numbers rise, even across crashes.
  * (spec/totem/models/evs.mu:11)
  */
 export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
@@ -250,7 +250,7 @@ const rulesOfKept: Rules<KeptConfig, KeptState> = {
 }
 
 /**
- * No join makes anybody leave a ring of all nodes that all of them are on: it was said before.
+ * Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale.
  * (spec/totem/models/evs.mu:87)
  */
 export const Kept: Machine<KeptConfig, KeptState> = {

@@ -73,8 +73,8 @@ import {
 } from '../../totem/knet.ts'
 
 /**
- * Two nodes over knet. Node 1 says numbered things to node 2, while datagrams are lost, a link is cut, or a node restarts.
- * Timers go off in any order, but only while nothing is under way: a datagram is faster than a ping interval.
+ * Models of two nodes over knet. Node 1 sends numbered messages to node 2, while datagrams are lost, a link is cut, or a node
+ * restarts. Timers fire in any order, but only while no datagram is in flight, since a datagram is faster than a ping interval.
  */
 
 const file = 'spec/totem/models/knet.mu'
@@ -112,7 +112,7 @@ export type Replug = Rec & { readonly kind: 'Replug'; readonly link: number }
 export type Plugged = Rec & { readonly kind: 'Plugged' }
 
 /**
- * A message has left over so many links that work; one has reached the other node.
+ * `Uttered`: a message was sent over this many working links. `Reached`: a copy has arrived at the other node.
  * (spec/totem/models/knet.mu:17)
  */
 export type Uttered = Rec & { readonly kind: 'Uttered'; readonly copies: number }
@@ -120,22 +120,22 @@ export type Uttered = Rec & { readonly kind: 'Uttered'; readonly copies: number 
 /** spec/totem/models/knet.mu:18 */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly id: number }
 
-/** spec/totem/models/knet.mu:282 */
+/** spec/totem/models/knet.mu:283 */
 export type KnetProbe = Rec & { readonly kind: 'KnetProbe'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:283 */
+/** spec/totem/models/knet.mu:284 */
 export type KnetProbeReply = Rec & { readonly kind: 'KnetProbeReply'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:284 */
+/** spec/totem/models/knet.mu:285 */
 export type Narrow = Rec & { readonly kind: 'Narrow'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:328 */
+/** spec/totem/models/knet.mu:329 */
 export type KnetSealed = Rec & { readonly kind: 'KnetSealed'; readonly generation: number; readonly spare: boolean }
 
-/** spec/totem/models/knet.mu:329 */
+/** spec/totem/models/knet.mu:330 */
 export type ReadKey = Rec & { readonly kind: 'ReadKey' }
 
-/** spec/totem/models/knet.mu:330 */
+/** spec/totem/models/knet.mu:331 */
 export type Unopened = Rec & { readonly kind: 'Unopened' }
 
 export const KnetPingShape: RecordShape = {
@@ -410,7 +410,7 @@ const rulesOfCables: Rules<CablesConfig, CablesState> = {
   draft: (before, write) => produce<CablesState, Open<CablesState>>(before, write),
 }
 
-/** The host and its cables: signals to datagrams and back. (spec/totem/models/knet.mu:21) */
+/** Models the host and its cables. It converts signals to datagrams and back. (spec/totem/models/knet.mu:21) */
 export const Cables: Machine<CablesConfig, CablesState, {
   hears: Unplug | Replug | Utter | Carry | SendPing | SendPong,
   emits: Plugged | Submit | Uttered | GotPing | GotPong | Reached | GotData,
@@ -443,9 +443,12 @@ export interface DeliveriesState {
   readonly delivered: SortedSet<number>
   /** The links that node 2 has up. */
   readonly links: SortedSet<number>
-  /** A message left over no link that works. */
+  /** A message was sent, but over no working link. */
   readonly wasted: boolean
-  /** Node 2 has had a ping with a number since node 1 last sent; node 1 restarted without that. */
+  /**
+   * `told`: node 2 has received a ping with a non-zero number since node 1's last message. `unnoticed`: node 1 restarted before
+   * that.
+   */
   readonly told: boolean
   readonly unnoticed: boolean
   readonly lost: boolean
@@ -499,7 +502,7 @@ function reactOfDeliveries(name: string): Reaction<DeliveriesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:82 */
+/** spec/totem/models/knet.mu:83 */
 function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   const { state } = x
   state.told = x.wrote(0, false)
@@ -508,7 +511,7 @@ function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:86 */
+/** spec/totem/models/knet.mu:87 */
 function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 2 && seq !== 0)) {
@@ -516,7 +519,7 @@ function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:89 */
+/** spec/totem/models/knet.mu:90 */
 function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   if (x.asked(5, node === 2)) {
@@ -524,7 +527,7 @@ function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:92 */
+/** spec/totem/models/knet.mu:93 */
 function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === 2)) {
@@ -532,7 +535,7 @@ function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:95 */
+/** spec/totem/models/knet.mu:96 */
 function onCrash(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(9, node === 2)) {
@@ -542,13 +545,13 @@ function onCrash(x: DeliveriesWork, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:99 */
+/** spec/totem/models/knet.mu:100 */
 function onReached(x: DeliveriesWork, { id }: Reached, node: NodeId): void {
   const { state } = x
   state.arriving = x.wrote(12, id)
 }
 
-/** spec/totem/models/knet.mu:100 */
+/** spec/totem/models/knet.mu:101 */
 function onAccepted(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   x.assert(13, 'neverTwice', !has(state.delivered, state.arriving))
@@ -556,7 +559,7 @@ function onAccepted(x: DeliveriesWork, node: NodeId): void {
   state.arriving = x.wrote(15, 0)
 }
 
-/** spec/totem/models/knet.mu:105 */
+/** spec/totem/models/knet.mu:106 */
 function onDiscarded(x: DeliveriesWork, { reason }: Discarded, node: NodeId): void {
   const { state } = x
   if (x.asked(16, reason !== 'StalePong' && !has(state.delivered, state.arriving) && size(state.links) !== 0)) {
@@ -573,26 +576,26 @@ const settingsOfDeliveries: Settings<DeliveriesConfig> = {
 }
 
 const sitesOfDeliveries: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 83, column: 5, text: 'told := false', field: 'told' },
-  /* 1 */ { kind: 'if', file, line: 84, column: 8, text: 'copies == 0' },
-  /* 2 */ { kind: 'assign', file, line: 84, column: 22, text: 'wasted := true', field: 'wasted' },
-  /* 3 */ { kind: 'if', file, line: 87, column: 8, text: 'node == 2 and seq != 0' },
-  /* 4 */ { kind: 'assign', file, line: 87, column: 33, text: 'told := true', field: 'told' },
-  /* 5 */ { kind: 'if', file, line: 90, column: 8, text: 'node == 2' },
-  /* 6 */ { kind: 'assign', file, line: 90, column: 20, text: 'links := links + { path.link }', field: 'links' },
-  /* 7 */ { kind: 'if', file, line: 93, column: 8, text: 'node == 2' },
-  /* 8 */ { kind: 'assign', file, line: 93, column: 20, text: 'links := links - { path.link }', field: 'links' },
-  /* 9 */ { kind: 'if', file, line: 96, column: 8, text: 'node == 2' },
-  /* 10 */ { kind: 'assign', file, line: 96, column: 20, text: 'links := {}', field: 'links' },
-  /* 11 */ { kind: 'assign', file, line: 96, column: 41, text: 'unnoticed := not told', field: 'unnoticed' },
-  /* 12 */ { kind: 'assign', file, line: 99, column: 28, text: 'arriving := id', field: 'arriving' },
-  /* 13 */ { kind: 'assert', file, line: 101, column: 24, text: 'arriving not in delivered' },
-  /* 14 */ { kind: 'assign', file, line: 102, column: 5, text: 'delivered := delivered + { arriving }', field: 'delivered' },
-  /* 15 */ { kind: 'assign', file, line: 103, column: 5, text: 'arriving := 0', field: 'arriving' },
-  /* 16 */ { kind: 'if', file, line: 106, column: 8, text: 'reason != StalePong and arriving not in delivered and links != {}' },
-  /* 17 */ { kind: 'assign', file, line: 106, column: 76, text: 'lost := true', field: 'lost' },
-  /* 18 */ { kind: 'assert', file, line: 107, column: 22, text: 'not lost or unnoticed' },
-  /* 19 */ { kind: 'assign', file, line: 108, column: 5, text: 'arriving := 0', field: 'arriving' },
+  /* 0 */ { kind: 'assign', file, line: 84, column: 5, text: 'told := false', field: 'told' },
+  /* 1 */ { kind: 'if', file, line: 85, column: 8, text: 'copies == 0' },
+  /* 2 */ { kind: 'assign', file, line: 85, column: 22, text: 'wasted := true', field: 'wasted' },
+  /* 3 */ { kind: 'if', file, line: 88, column: 8, text: 'node == 2 and seq != 0' },
+  /* 4 */ { kind: 'assign', file, line: 88, column: 33, text: 'told := true', field: 'told' },
+  /* 5 */ { kind: 'if', file, line: 91, column: 8, text: 'node == 2' },
+  /* 6 */ { kind: 'assign', file, line: 91, column: 20, text: 'links := links + { path.link }', field: 'links' },
+  /* 7 */ { kind: 'if', file, line: 94, column: 8, text: 'node == 2' },
+  /* 8 */ { kind: 'assign', file, line: 94, column: 20, text: 'links := links - { path.link }', field: 'links' },
+  /* 9 */ { kind: 'if', file, line: 97, column: 8, text: 'node == 2' },
+  /* 10 */ { kind: 'assign', file, line: 97, column: 20, text: 'links := {}', field: 'links' },
+  /* 11 */ { kind: 'assign', file, line: 97, column: 41, text: 'unnoticed := not told', field: 'unnoticed' },
+  /* 12 */ { kind: 'assign', file, line: 100, column: 28, text: 'arriving := id', field: 'arriving' },
+  /* 13 */ { kind: 'assert', file, line: 102, column: 24, text: 'arriving not in delivered' },
+  /* 14 */ { kind: 'assign', file, line: 103, column: 5, text: 'delivered := delivered + { arriving }', field: 'delivered' },
+  /* 15 */ { kind: 'assign', file, line: 104, column: 5, text: 'arriving := 0', field: 'arriving' },
+  /* 16 */ { kind: 'if', file, line: 107, column: 8, text: 'reason != StalePong and arriving not in delivered and links != {}' },
+  /* 17 */ { kind: 'assign', file, line: 107, column: 76, text: 'lost := true', field: 'lost' },
+  /* 18 */ { kind: 'assert', file, line: 108, column: 22, text: 'not lost or unnoticed' },
+  /* 19 */ { kind: 'assign', file, line: 109, column: 5, text: 'arriving := 0', field: 'arriving' },
 ]
 
 const rulesOfDeliveries: Rules<DeliveriesConfig, DeliveriesState> = {
@@ -678,19 +681,19 @@ function reactOfOnlyOverLinksThatAreUp(name: string): Reaction<OnlyOverLinksThat
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:229 */
+/** spec/totem/models/knet.mu:230 */
 function onLinkUpOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(0, union(state.paths, setOf<Path>([path])))
 }
 
-/** spec/totem/models/knet.mu:230 */
+/** spec/totem/models/knet.mu:231 */
 function onLinkDownOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(1, without(state.paths, setOf<Path>([path])))
 }
 
-/** spec/totem/models/knet.mu:231 */
+/** spec/totem/models/knet.mu:232 */
 function onCarryOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { paths: taken }: Carry, node: NodeId): void {
   const { state } = x
   x.assert(2, 'oneThatIsUp', size(taken) <= 1 && subset(toSet(taken), state.paths))
@@ -703,9 +706,9 @@ const settingsOfOnlyOverLinksThatAreUp: Settings<OnlyOverLinksThatAreUpConfig> =
 }
 
 const sitesOfOnlyOverLinksThatAreUp: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 229, column: 29, text: 'paths := paths + { path }', field: 'paths' },
-  /* 1 */ { kind: 'assign', file, line: 230, column: 31, text: 'paths := paths - { path }', field: 'paths' },
-  /* 2 */ { kind: 'assert', file, line: 232, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
+  /* 0 */ { kind: 'assign', file, line: 230, column: 29, text: 'paths := paths + { path }', field: 'paths' },
+  /* 1 */ { kind: 'assign', file, line: 231, column: 31, text: 'paths := paths - { path }', field: 'paths' },
+  /* 2 */ { kind: 'assert', file, line: 233, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
 ]
 
 const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
@@ -717,7 +720,7 @@ const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOve
   draft: (before, write) => produce<OnlyOverLinksThatAreUpState, Open<OnlyOverLinksThatAreUpState>>(before, write),
 }
 
-/** spec/totem/models/knet.mu:225 */
+/** spec/totem/models/knet.mu:226 */
 export const OnlyOverLinksThatAreUp: Machine<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
   kind: 'monitor',
   name: 'OnlyOverLinksThatAreUp',
@@ -780,7 +783,7 @@ function reactOfRises(name: string): Reaction<RisesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:264 */
+/** spec/totem/models/knet.mu:265 */
 function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === 1)) return x.refuse(0) // the other end
@@ -788,7 +791,7 @@ function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   state.wasUp = x.wrote(2, true)
 }
 
-/** spec/totem/models/knet.mu:269 */
+/** spec/totem/models/knet.mu:270 */
 function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 1)) {
@@ -796,13 +799,13 @@ function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:272 */
+/** spec/totem/models/knet.mu:273 */
 function onPlugged(x: RisesWork, node: NodeId): void {
   const { state } = x
   state.wasUp = x.wrote(5, state.isUp)
 }
 
-/** spec/totem/models/knet.mu:273 */
+/** spec/totem/models/knet.mu:274 */
 function onCrashOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, node === 1)) return x.refuse(6) // the other end
@@ -817,15 +820,15 @@ const settingsOfRises: Settings<RisesConfig> = {
 }
 
 const sitesOfRises: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 265, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 1 */ { kind: 'assign', file, line: 266, column: 5, text: 'isUp := true', field: 'isUp' },
-  /* 2 */ { kind: 'assign', file, line: 267, column: 5, text: 'wasUp := true', field: 'wasUp' },
-  /* 3 */ { kind: 'if', file, line: 270, column: 8, text: 'node == 1' },
-  /* 4 */ { kind: 'assign', file, line: 270, column: 20, text: 'isUp := false', field: 'isUp' },
-  /* 5 */ { kind: 'assign', file, line: 272, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
-  /* 6 */ { kind: 'when', file, line: 274, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 7 */ { kind: 'assign', file, line: 275, column: 5, text: 'isUp := false', field: 'isUp' },
-  /* 8 */ { kind: 'assign', file, line: 276, column: 5, text: 'wasUp := false', field: 'wasUp' },
+  /* 0 */ { kind: 'when', file, line: 266, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 1 */ { kind: 'assign', file, line: 267, column: 5, text: 'isUp := true', field: 'isUp' },
+  /* 2 */ { kind: 'assign', file, line: 268, column: 5, text: 'wasUp := true', field: 'wasUp' },
+  /* 3 */ { kind: 'if', file, line: 271, column: 8, text: 'node == 1' },
+  /* 4 */ { kind: 'assign', file, line: 271, column: 20, text: 'isUp := false', field: 'isUp' },
+  /* 5 */ { kind: 'assign', file, line: 273, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
+  /* 6 */ { kind: 'when', file, line: 275, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 7 */ { kind: 'assign', file, line: 276, column: 5, text: 'isUp := false', field: 'isUp' },
+  /* 8 */ { kind: 'assign', file, line: 277, column: 5, text: 'wasUp := false', field: 'wasUp' },
 ]
 
 const rulesOfRises: Rules<RisesConfig, RisesState> = {
@@ -840,7 +843,7 @@ const rulesOfRises: Rules<RisesConfig, RisesState> = {
 
 /**
  * Whether node 1 has had its link up since it started, or since the link was plugged in.
- * (spec/totem/models/knet.mu:259)
+ * (spec/totem/models/knet.mu:260)
  */
 export const Rises: Machine<RisesConfig, RisesState> = {
   kind: 'monitor',
@@ -906,7 +909,7 @@ function reactOfBottleneck(name: string): Reaction<BottleneckWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:293 */
+/** spec/totem/models/knet.mu:294 */
 function onStart(x: BottleneckWork): void {
   const { self } = x
   if (x.asked(0, self === 1)) {
@@ -914,14 +917,14 @@ function onStart(x: BottleneckWork): void {
   }
 }
 
-/** spec/totem/models/knet.mu:296 */
+/** spec/totem/models/knet.mu:297 */
 function onNarrow(x: BottleneckWork, { bytes }: Narrow): void {
   const { state } = x
   state.width = x.wrote(1, bytes)
   state.steady = x.wrote(2, false)
 }
 
-/** spec/totem/models/knet.mu:300 */
+/** spec/totem/models/knet.mu:301 */
 function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   const { state } = x
   if (x.asked(3, bytes === plainLink.mostMtu)) {
@@ -932,17 +935,17 @@ function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   }
 }
 
-/** spec/totem/models/knet.mu:304 */
+/** spec/totem/models/knet.mu:305 */
 function onSendProbeReply(x: BottleneckWork, { path, bytes }: SendProbeReply): void {
   x.send(KnetProbeReply$({ kind: 'KnetProbeReply', bytes }), path.peer)
 }
 
-/** spec/totem/models/knet.mu:305 */
+/** spec/totem/models/knet.mu:306 */
 function onKnetProbe(x: BottleneckWork, { bytes }: KnetProbe, peer: NodeId): void {
   x.emit(GotProbe$({ kind: 'GotProbe', path: Path$({ peer, link: 0 }), bytes }))
 }
 
-/** spec/totem/models/knet.mu:306 */
+/** spec/totem/models/knet.mu:307 */
 function onKnetProbeReply(x: BottleneckWork, { bytes }: KnetProbeReply, peer: NodeId): void {
   x.emit(GotProbeReply$({ kind: 'GotProbeReply', path: Path$({ peer, link: 0 }), bytes }))
 }
@@ -954,12 +957,12 @@ const settingsOfBottleneck: Settings<BottleneckConfig> = {
 }
 
 const sitesOfBottleneck: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 294, column: 8, text: 'self == 1' },
-  /* 1 */ { kind: 'assign', file, line: 297, column: 5, text: 'width := bytes', field: 'width' },
-  /* 2 */ { kind: 'assign', file, line: 298, column: 5, text: 'steady := false', field: 'steady' },
-  /* 3 */ { kind: 'if', file, line: 301, column: 8, text: 'bytes == plainLink.mostMtu' },
-  /* 4 */ { kind: 'assign', file, line: 301, column: 37, text: 'steady := true', field: 'steady' },
-  /* 5 */ { kind: 'if', file, line: 302, column: 8, text: 'bytes <= width' },
+  /* 0 */ { kind: 'if', file, line: 295, column: 8, text: 'self == 1' },
+  /* 1 */ { kind: 'assign', file, line: 298, column: 5, text: 'width := bytes', field: 'width' },
+  /* 2 */ { kind: 'assign', file, line: 299, column: 5, text: 'steady := false', field: 'steady' },
+  /* 3 */ { kind: 'if', file, line: 302, column: 8, text: 'bytes == plainLink.mostMtu' },
+  /* 4 */ { kind: 'assign', file, line: 302, column: 37, text: 'steady := true', field: 'steady' },
+  /* 5 */ { kind: 'if', file, line: 303, column: 8, text: 'bytes <= width' },
 ]
 
 const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
@@ -972,10 +975,7 @@ const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
   draft: (before, write) => produce<BottleneckState, Open<BottleneckState>>(before, write),
 }
 
-/**
- * The path from node 1 to node 2, which drops what is too large without a word.
- * (spec/totem/models/knet.mu:287)
- */
+/** The path from node 1 to node 2, which silently drops oversized packets. (spec/totem/models/knet.mu:288) */
 export const Bottleneck: Machine<BottleneckConfig, BottleneckState, {
   hears: Narrow | SendProbe | SendProbeReply,
   emits: LinkUp | GotProbe | GotProbeReply,
@@ -1046,39 +1046,39 @@ function reactOfKeyholder(name: string): Reaction<KeyholderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:343 */
+/** spec/totem/models/knet.mu:344 */
 function onStartOfKeyholder(x: KeyholderWork): void {
   const { config } = x
   x.emit(LinkUp$({ kind: 'LinkUp', path: Path$({ peer: config.peer, link: 0 }) }))
   x.arm(speak, 1000)
 }
 
-/** spec/totem/models/knet.mu:347 */
+/** spec/totem/models/knet.mu:348 */
 function onReadKey(x: KeyholderWork): void {
   const { state } = x
-  if (!x.asked(0, max(state.held, '348:10') < 2)) return x.refuse(0) // two changes are enough
-  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '349:22') + 1, '349:22')])))
+  if (!x.asked(0, max(state.held, '349:10') < 2)) return x.refuse(0) // two changes are enough
+  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '350:22') + 1, '350:22')])))
   x.emit(KeyLoaded$({ kind: 'KeyLoaded' }))
 }
 
-/** spec/totem/models/knet.mu:352 */
+/** spec/totem/models/knet.mu:353 */
 function onKeysRetired(x: KeyholderWork): void {
   const { state } = x
-  state.sealing = x.wrote(2, max(state.held, '353:16'))
+  state.sealing = x.wrote(2, max(state.held, '354:16'))
   state.held = x.wrote(3, setOf<number>([state.sealing]))
 }
 
-/** spec/totem/models/knet.mu:356 */
+/** spec/totem/models/knet.mu:357 */
 function onSpeak(x: KeyholderWork): void {
   const { config, state } = x
   x.send(KnetSealed$({ kind: 'KnetSealed', generation: state.sealing, spare: false }), config.peer)
-  if (x.asked(4, state.sealing !== max(state.held, '358:19'))) {
-    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '358:47'), spare: true }), config.peer)
+  if (x.asked(4, state.sealing !== max(state.held, '359:19'))) {
+    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '359:47'), spare: true }), config.peer)
   }
   x.arm(speak, 1000)
 }
 
-/** spec/totem/models/knet.mu:361 */
+/** spec/totem/models/knet.mu:362 */
 function onKnetSealed(x: KeyholderWork, { generation, spare }: KnetSealed, peer: NodeId): void {
   const { state } = x
   if (x.asked(5, has(state.held, generation))) {
@@ -1098,14 +1098,14 @@ const settingsOfKeyholder: Settings<KeyholderConfig> = {
 }
 
 const sitesOfKeyholder: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 348, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
-  /* 1 */ { kind: 'assign', file, line: 349, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 353, column: 5, text: 'sealing := max(held)', field: 'sealing' },
-  /* 3 */ { kind: 'assign', file, line: 354, column: 5, text: 'held := { sealing }', field: 'held' },
-  /* 4 */ { kind: 'if', file, line: 358, column: 8, text: 'sealing != max(held)' },
-  /* 5 */ { kind: 'if', file, line: 362, column: 8, text: 'generation in held' },
-  /* 6 */ { kind: 'assign', file, line: 363, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
-  /* 7 */ { kind: 'if', file, line: 365, column: 15, text: 'not spare' },
+  /* 0 */ { kind: 'when', file, line: 349, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
+  /* 1 */ { kind: 'assign', file, line: 350, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 354, column: 5, text: 'sealing := max(held)', field: 'sealing' },
+  /* 3 */ { kind: 'assign', file, line: 355, column: 5, text: 'held := { sealing }', field: 'held' },
+  /* 4 */ { kind: 'if', file, line: 359, column: 8, text: 'sealing != max(held)' },
+  /* 5 */ { kind: 'if', file, line: 363, column: 8, text: 'generation in held' },
+  /* 6 */ { kind: 'assign', file, line: 364, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
+  /* 7 */ { kind: 'if', file, line: 366, column: 15, text: 'not spare' },
 ]
 
 const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
@@ -1119,8 +1119,8 @@ const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
 }
 
 /**
- * Seals and opens as the host does. A `spare` datagram is the second copy of a ping, which may be of no use.
- * (spec/totem/models/knet.mu:333)
+ * Encrypts and decrypts as the host does. A `spare` datagram is the second copy of a ping, which the peer may be unable to decrypt.
+ * (spec/totem/models/knet.mu:334)
  */
 export const Keyholder: Machine<KeyholderConfig, KeyholderState, {
   hears: ReadKey | KeysRetired,
@@ -1179,7 +1179,7 @@ function reactOfOpens(name: string): Reaction<OpensWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:374 */
+/** spec/totem/models/knet.mu:375 */
 function onUnopened(x: OpensWork, node: NodeId): void {
   x.assert(0, 'noGap', false)
 }
@@ -1191,7 +1191,7 @@ const settingsOfOpens: Settings<OpensConfig> = {
 }
 
 const sitesOfOpens: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 374, column: 39, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 375, column: 39, text: 'false' },
 ]
 
 const rulesOfOpens: Rules<OpensConfig, OpensState> = {
@@ -1201,7 +1201,7 @@ const rulesOfOpens: Rules<OpensConfig, OpensState> = {
   draft: (before, write) => produce<OpensState, Open<OpensState>>(before, write),
 }
 
-/** spec/totem/models/knet.mu:373 */
+/** spec/totem/models/knet.mu:374 */
 export const Opens: Machine<OpensConfig, OpensState> = {
   kind: 'monitor',
   name: 'Opens',

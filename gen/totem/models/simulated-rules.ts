@@ -29,8 +29,8 @@ import {
 } from '../../totem/types.ts'
 
 /**
- * Drills of single rules of the ring. In `Storm` and its like something else makes up for each of them: services that greet
- * in every new ring, the look for others, the timeouts of those who noticed first. Here it does not.
+ * Simulations that isolate single rules of the ring. In `Storm` and similar models other mechanisms mask a fault in these rules: the
+ * services' messages on each new ring, merge detection, and other nodes' timeouts.
  */
 
 const file = 'spec/totem/models/simulated-rules.mu'
@@ -120,7 +120,7 @@ const rulesOfMates: Rules<MatesConfig, MatesState> = {
   draft: (before, write) => produce<MatesState, Open<MatesState>>(before, write),
 }
 
-/** With whom each node was on its ring before, and is on this one. (spec/totem/models/simulated-rules.mu:23) */
+/** Records each node's previous and current membership. (spec/totem/models/simulated-rules.mu:23) */
 export const Mates: Machine<MatesConfig, MatesState> = {
   kind: 'monitor',
   name: 'Mates',
@@ -216,7 +216,7 @@ const rulesOfNotice: Rules<NoticeConfig, NoticeState> = {
 }
 
 /**
- * A death is noticed by every member, or told to it, once the token has been away for its timeout.
+ * After a crash, every member enters Gather soon after the token timeout, by its own timer or by another member's join.
  * (spec/totem/models/simulated-rules.mu:56)
  */
 export const Notice: Machine<NoticeConfig, NoticeState> = {
@@ -245,7 +245,7 @@ export interface AskingConfig {}
 export interface AskingState {
   readonly ring: Ring | null
   readonly rep: NodeId | null
-  /** How many ticks ago what it has yet to hear was said. */
+  /** For each message that the representative has not delivered yet, the ticks since it was sent. */
   readonly lacks: SortedMap<number, number>
   readonly armed: SortedSet<Named>
 }
@@ -289,7 +289,7 @@ function reactOfAsking(name: string): Reaction<AskingWork> {
 /** spec/totem/models/simulated-rules.mu:82 */
 function onInstalledOfAsking(x: AskingWork, { ring: installed, members }: Installed, node: NodeId): void {
   const { state } = x
-  if (!x.asked(0, node === min(members, '83:18'))) return x.refuse(0) // it is the representative that counts
+  if (!x.asked(0, node === min(members, '83:18'))) return x.refuse(0) // only the representative is checked
   state.ring = x.wrote(1, installed)
   state.rep = x.wrote(2, node)
   state.lacks = x.wrote(3, emptyMap<number, number>())
@@ -304,7 +304,7 @@ function onGatherEnteredOfAsking(x: AskingWork, node: NodeId): void {
 /** spec/totem/models/simulated-rules.mu:89 */
 function onSequenced(x: AskingWork, { of: of2 }: Sequenced, node: NodeId): void {
   const { state } = x
-  if (!x.asked(5, same(state.ring, of2.ring))) return x.refuse(5) // of a ring that it is not on yet, or no more
+  if (!x.asked(5, same(state.ring, of2.ring))) return x.refuse(5) // the message is not of the representative's ring
   const key = of2.seq
   state.lacks = x.wrote(6, put(state.lacks, key, 0))
 }
@@ -312,7 +312,7 @@ function onSequenced(x: AskingWork, { of: of2 }: Sequenced, node: NodeId): void 
 /** spec/totem/models/simulated-rules.mu:93 */
 function onDelivered(x: AskingWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
-  if (!x.asked(7, state.rep === node)) return x.refuse(7) // the others ask a round later
+  if (!x.asked(7, state.rep === node)) return x.refuse(7) // only the representative's deliveries are checked
   state.lacks = x.wrote(8, dropKeys(state.lacks, setOf<number>([of2.seq])))
 }
 
@@ -330,14 +330,14 @@ const settingsOfAsking: Settings<AskingConfig> = {
 }
 
 const sitesOfAsking: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 83, column: 10, text: 'node == min(members)', reason: 'it is the representative that counts' },
+  /* 0 */ { kind: 'when', file, line: 83, column: 10, text: 'node == min(members)', reason: 'only the representative is checked' },
   /* 1 */ { kind: 'assign', file, line: 84, column: 5, text: 'ring := Some(installed)', field: 'ring' },
   /* 2 */ { kind: 'assign', file, line: 85, column: 5, text: 'rep := Some(node)', field: 'rep' },
   /* 3 */ { kind: 'assign', file, line: 86, column: 5, text: 'lacks := {}', field: 'lacks' },
   /* 4 */ { kind: 'assign', file, line: 88, column: 30, text: 'lacks := {}', field: 'lacks' },
-  /* 5 */ { kind: 'when', file, line: 90, column: 10, text: 'ring == Some(of.ring)', reason: 'of a ring that it is not on yet, or no more' },
+  /* 5 */ { kind: 'when', file, line: 90, column: 10, text: 'ring == Some(of.ring)', reason: 'the message is not of the representative\'s ring' },
   /* 6 */ { kind: 'assign', file, line: 91, column: 5, text: 'lacks[of.seq] := 0', field: 'lacks' },
-  /* 7 */ { kind: 'when', file, line: 94, column: 10, text: 'rep == Some(node)', reason: 'the others ask a round later' },
+  /* 7 */ { kind: 'when', file, line: 94, column: 10, text: 'rep == Some(node)', reason: 'only the representative\'s deliveries are checked' },
   /* 8 */ { kind: 'assign', file, line: 95, column: 5, text: 'lacks := lacks - { of.seq }', field: 'lacks' },
   /* 9 */ { kind: 'assign', file, line: 98, column: 5, text: 'lacks := { seq: n + 1 for seq, n in lacks }', field: 'lacks' },
   /* 10 */ { kind: 'assert', file, line: 99, column: 24, text: 'no seq, n in lacks: n > 3' },
@@ -355,14 +355,14 @@ const rulesOfAsking: Rules<AskingConfig, AskingState> = {
 }
 
 /**
- * What the representative lacks it has soon. It asks at its second visit, when the ring is idle for it, and that token is the one
- * which it would hold. (spec/totem/models/simulated-rules.mu:75)
+ * The representative soon receives a message that it missed. It requests the message at its second visit, when the ring looks idle
+ * and it would otherwise hold the token. (spec/totem/models/simulated-rules.mu:75)
  */
 export const Asking: Machine<AskingConfig, AskingState> = {
   kind: 'monitor',
   name: 'Asking',
   module: 'totem/models/simulated-rules',
-  hash: 'dc9ee8527d4f13a759789edc8d873fae315b0a6e9fef0d89d1c5f5b551641efd',
+  hash: '484c25a97429033bd85626bab31c7d8ab25d03917f8b7b345fc88e77eb0a3b60',
   config: settingsOfAsking.fields,
   phases: [],
   state: rulesOfAsking.state,

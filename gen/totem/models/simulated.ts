@@ -51,19 +51,19 @@ import {
 } from '../../totem/types.ts'
 
 /**
- * Drills: whole clusters through minutes of faults, on clocks that run as on real nodes. They prove nothing; what they show in time
- * (that a ring forms again soon, that it stays when nothing happens) no untimed search can say.
+ * Timed simulations of whole clusters through minutes of faults. They are not exhaustive, but they check timing properties that an
+ * untimed search cannot: a ring forms again soon, and it stays up while no fault occurs.
  */
 
 const file = 'spec/totem/models/simulated.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** What was done to the cluster last. (spec/totem/models/simulated.mu:11) */
+/** The last fault or repair applied to the cluster. (spec/totem/models/simulated.mu:11) */
 export type Disturbance = 'Boots' | 'Dies' | 'Leaves' | 'Splits' | 'Cuts' | 'Pauses' | 'Heals' | 'Resumes'
 
 /**
- * Ten times a second, and whenever something is done: how long that is ago, what it was, and who should be in one ring now. Of
- * nodes that hear others only one way, or that are paused, nothing is expected.
+ * Emitted ten times a second and at each disturbance. It gives the time since the last disturbance, its kind, and the sets of nodes
+ * that should each form one ring. Paused nodes, and nodes with one-way connectivity, are in no set.
  * (spec/totem/models/simulated.mu:14)
  */
 export type Tick = Rec & {
@@ -73,7 +73,7 @@ export type Tick = Rec & {
   readonly parts: List<SortedSet<NodeId>>
 }
 
-/** Somebody has something to say. (spec/totem/models/simulated.mu:16) */
+/** Input from the environment: this node multicasts a message. (spec/totem/models/simulated.mu:16) */
 export type Say = Rec & { readonly kind: 'Say' }
 
 export const DisturbanceShape: EnumShape = {
@@ -110,7 +110,10 @@ const Plain$ = maker<Body>('kind', 'payload')
 const Send$ = maker<Send>('kind', 'body', 'urgent')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 
-/** Each of these parts in one ring, and nobody else in it. (spec/totem/models/simulated.mu:75) */
+/**
+ * Tests whether each of these sets of nodes has installed one ring of exactly its members.
+ * (spec/totem/models/simulated.mu:75)
+ */
 export function together(
   parts: List<SortedSet<NodeId>>,
   rings: SortedMap<NodeId, Ring>,
@@ -187,20 +190,20 @@ function onInstalled(x: ChatterWork, { ring: installed, members: all }: Installe
 /** spec/totem/models/simulated.mu:35 */
 function onDelivered(x: ChatterWork, { of: of2 }: Delivered): void {
   const { state } = x
-  // of the application
+  // it is an application message
   if (!x.asked(
     4,
     same(of2.body, Plain$({ kind: 'Plain', payload: Note$({ kind: 'Note', id: 0 }) })),
   )) return x.refuse(4)
   state.greeted = x.wrote(5, union(state.greeted, setOf<NodeId>([of2.from])))
-  // more are to come, or all is said
+  // greetings are missing, or synchronisation is already complete
   if (!x.asked(6, state.synchronising && subset(state.members, state.greeted))) return x.refuse(6)
   state.synchronising = x.wrote(7, false)
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.ring }))
 }
 
 /**
- * As corosync's own API, it takes nothing while services are synchronised. What it took before may wait for the next ring.
+ * Like corosync's API, it refuses messages during synchronisation. Messages accepted earlier may wait for the next ring.
  * (spec/totem/models/simulated.mu:43)
  */
 function onSay(x: ChatterWork): void {
@@ -225,9 +228,9 @@ const sitesOfChatter: readonly Site[] = [
   /* 1 */ { kind: 'assign', file, line: 30, column: 5, text: 'members := all', field: 'members' },
   /* 2 */ { kind: 'assign', file, line: 31, column: 5, text: 'greeted := {}', field: 'greeted' },
   /* 3 */ { kind: 'assign', file, line: 32, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 4 */ { kind: 'when', file, line: 36, column: 10, text: 'of.body == Plain(Note(id: 0))', reason: 'of the application' },
+  /* 4 */ { kind: 'when', file, line: 36, column: 10, text: 'of.body == Plain(Note(id: 0))', reason: 'it is an application message' },
   /* 5 */ { kind: 'assign', file, line: 37, column: 5, text: 'greeted := greeted + { of.from }', field: 'greeted' },
-  /* 6 */ { kind: 'when', file, line: 38, column: 10, text: 'synchronising and members subset greeted', reason: 'more are to come, or all is said' },
+  /* 6 */ { kind: 'when', file, line: 38, column: 10, text: 'synchronising and members subset greeted', reason: 'greetings are missing, or synchronisation is already complete' },
   /* 7 */ { kind: 'assign', file, line: 39, column: 5, text: 'synchronising := false', field: 'synchronising' },
   /* 8 */ { kind: 'when', file, line: 44, column: 10, text: 'not synchronising', reason: 'services come first' },
   /* 9 */ { kind: 'assign', file, line: 45, column: 5, text: 'said := said + 1', field: 'said' },
@@ -247,8 +250,9 @@ const rulesOfChatter: Rules<ChatterConfig, ChatterState> = {
 }
 
 /**
- * An application above a service that synchronises itself: in a new ring every member says hello, and only when all did the
- * application's messages (their numbers begin at 1) go on. (spec/totem/models/simulated.mu:20)
+ * An application above a service that synchronises. On each new ring every member multicasts a greeting (`Note` 0). The application's
+ * messages, which are numbered from 1, resume only after all greetings are delivered.
+ * (spec/totem/models/simulated.mu:20)
  */
 export const Chatter: Machine<ChatterConfig, ChatterState, {
   hears: Installed | Delivered | Say,
@@ -258,7 +262,7 @@ export const Chatter: Machine<ChatterConfig, ChatterState, {
   kind: 'machine',
   name: 'Chatter',
   module: 'totem/models/simulated',
-  hash: '4170c5f166847062249fca558fd7c3c25e37568a57fae5178eaa0e7314000ffd',
+  hash: '2b4802ad5d64e99ff5832a2da928b09e4810930adf55bef66f96262a0d9dc125',
   config: settingsOfChatter.fields,
   phases: [],
   state: rulesOfChatter.state,
@@ -323,7 +327,10 @@ function onInstalledOfServicesFirst(x: ServicesFirstWork, { members: all }: Inst
   state.greeted = x.wrote(1, put(state.greeted, node, emptySet<NodeId>()))
 }
 
-/** What comes after belongs to the old ring still. (spec/totem/models/simulated.mu:61) */
+/**
+ * Deliveries in the transitional configuration still belong to the old ring.
+ * (spec/totem/models/simulated.mu:61)
+ */
 function onMoved(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(2, dropKeys(state.members, setOf<NodeId>([node])))
@@ -397,7 +404,7 @@ const rulesOfServicesFirst: Rules<ServicesFirstConfig, ServicesFirstState> = {
 }
 
 /**
- * Services come first: nothing of an application is delivered in a ring before every member has said hello in it.
+ * No application message is delivered on a ring before the greetings of all its members.
  * (spec/totem/models/simulated.mu:51)
  */
 export const ServicesFirst: Machine<ServicesFirstConfig, ServicesFirstState> = {
@@ -426,7 +433,7 @@ export interface TimelyConfig {}
 export interface TimelyState {
   readonly rings: SortedMap<NodeId, Ring>
   readonly members: SortedMap<NodeId, SortedSet<NodeId>>
-  /** How long nothing was done to the cluster, as of the last tick, and whether it was whole then. */
+  /** The time since the last disturbance, and whether the expected rings had formed, both as of the last tick. */
   readonly quiet: number
   readonly whole: boolean
   readonly armed: SortedSet<Named>
@@ -499,8 +506,8 @@ function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
 }
 
 /**
- * Who comes or goes says so, and is answered at once. Whoever says nothing is noticed by the timeouts of token and consensus
- * and found again by the next look for others; nodes that lose one and find another at once may take two rounds of that.
+ * Returns the deadline for forming rings. A node that starts or leaves cleanly announces that at once. A lost node is detected by
+ * the token and consensus timeouts, and found again by merge detection. A simultaneous loss and merge may take two such rounds.
  * (spec/totem/models/simulated.mu:89)
  */
 function soon(last2: Disturbance): number {
@@ -654,7 +661,7 @@ const rulesOfSettles: Rules<SettlesConfig, SettlesState> = {
 }
 
 /**
- * Some time or other, after all that was done, there is one ring of all who are up again.
+ * Ten seconds after the last disturbance, the expected rings have formed.
  * (spec/totem/models/simulated.mu:116)
  */
 export const Settles: Machine<SettlesConfig, SettlesState> = {
@@ -749,9 +756,8 @@ const rulesOfCalm: Rules<CalmConfig, CalmState> = {
 }
 
 /**
- * Nodes that are forming a ring tell each other what is new, and no more: between two ticks none begins to gather fifty
- * times. Two who answer each other whatever they hear never stop, and no timeout of theirs ever ends.
- * (spec/totem/models/simulated.mu:134)
+ * Detects a livelock of joins: no node may enter Gather fifty times between two ticks. Two nodes that answer each other's every join
+ * never stop, and keep restarting their timeouts. (spec/totem/models/simulated.mu:134)
  */
 export const Calm: Machine<CalmConfig, CalmState> = {
   kind: 'monitor',
@@ -779,7 +785,7 @@ export interface CompanionsConfig {}
 export interface CompanionsState {
   readonly last: SortedMap<NodeId, Ring>
   readonly came: SortedMap<NodeId, SortedSet<NodeId>>
-  /** By new ring, where its members came from, as far as they are in it already. */
+  /** By new ring: the previous ring of each member that has installed it. */
   readonly origins: SortedMap<Ring, SortedMap<NodeId, Ring>>
   readonly armed: SortedSet<Named>
 }
@@ -828,7 +834,7 @@ function onMovedOfCompanions(x: CompanionsWork, { members }: Moved, node: NodeId
 function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
   const old = get(state.last, node)
-  if (old === null) {} else {
+  if (old !== null) {
     const others = get(state.origins, ring) ?? emptyMap<NodeId, Ring>()
     x.assert(
       1,
@@ -843,13 +849,13 @@ function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed
       ),
     )
     state.origins = x.wrote(3, put(state.origins, ring, merge(others, mapOf<NodeId, Ring>([[node, old]]))))
-  }
+  } else {}
   state.last = x.wrote(4, put(state.last, node, ring))
   const rings = setOf<Ring>(state.last.values)
   state.origins = x.wrote(5, keepPairs(state.origins, (r3, o) => has(rings, r3)))
 }
 
-/** spec/totem/models/simulated.mu:168 */
+/** spec/totem/models/simulated.mu:165 */
 function onCrashOfCompanions(x: CompanionsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(6, dropKeys(state.last, setOf<NodeId>([node])))
@@ -864,13 +870,13 @@ const settingsOfCompanions: Settings<CompanionsConfig> = {
 
 const sitesOfCompanions: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 153, column: 31, text: 'came[node] := members', field: 'came' },
-  /* 1 */ { kind: 'assert', file, line: 159, column: 27, text: 'no n in get(came, node) ?? {}: get(others, n) ?? old != old' },
-  /* 2 */ { kind: 'assert', file, line: 160, column: 26, text: 'no n, r in others: r == old and n in members and n not in get(came, node) ?? {}' },
-  /* 3 */ { kind: 'assign', file, line: 161, column: 9, text: 'origins[ring] := others + { node: old }', field: 'origins' },
-  /* 4 */ { kind: 'assign', file, line: 164, column: 5, text: 'last[node] := ring', field: 'last' },
-  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'origins := { r: o for r, o in origins where r in rings }', field: 'origins' },
-  /* 6 */ { kind: 'assign', file, line: 169, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 7 */ { kind: 'assign', file, line: 170, column: 5, text: 'came := came - { node }', field: 'came' },
+  /* 1 */ { kind: 'assert', file, line: 157, column: 25, text: 'no n in get(came, node) ?? {}: get(others, n) ?? old != old' },
+  /* 2 */ { kind: 'assert', file, line: 158, column: 24, text: 'no n, r in others: r == old and n in members and n not in get(came, node) ?? {}' },
+  /* 3 */ { kind: 'assign', file, line: 159, column: 7, text: 'origins[ring] := others + { node: old }', field: 'origins' },
+  /* 4 */ { kind: 'assign', file, line: 161, column: 5, text: 'last[node] := ring', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 163, column: 5, text: 'origins := { r: o for r, o in origins where r in rings }', field: 'origins' },
+  /* 6 */ { kind: 'assign', file, line: 166, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 7 */ { kind: 'assign', file, line: 167, column: 5, text: 'came := came - { node }', field: 'came' },
 ]
 
 const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
@@ -893,14 +899,14 @@ const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
 }
 
 /**
- * Who is said to have come along from a node's last ring into the next one was in that very ring until then.
+ * A transitional configuration holds exactly those members of the new ring that come from the node's previous ring.
  * (spec/totem/models/simulated.mu:146)
  */
 export const Companions: Machine<CompanionsConfig, CompanionsState> = {
   kind: 'monitor',
   name: 'Companions',
   module: 'totem/models/simulated',
-  hash: 'dcd890d16bae48f440de084f1f6c480bfefea8f3258a225c8fdd12f22ce57057',
+  hash: 'f49418e555061af05ec75f4be008fbc9411d0735344fdc4bbd52764d3fe1eae2',
   config: settingsOfCompanions.fields,
   phases: [],
   state: rulesOfCompanions.state,
@@ -923,7 +929,7 @@ export interface ResignedState {
   readonly all: SortedSet<NodeId>
   readonly members: SortedMap<NodeId, SortedSet<NodeId>>
   readonly gaveUp: SortedSet<NodeId>
-  /** How often in a row the clock found them apart after somebody had given up. */
+  /** `apart` counts the consecutive ticks at which the nodes were still separated after a failure to receive. */
   readonly parted: boolean
   readonly apart: number
   readonly armed: SortedSet<Named>
@@ -967,7 +973,7 @@ function reactOfResigned(name: string): Reaction<ResignedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:185 */
+/** spec/totem/models/simulated.mu:182 */
 function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(0, union(state.all, setOf<NodeId>([node])))
@@ -977,7 +983,7 @@ function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, no
   }
 }
 
-/** spec/totem/models/simulated.mu:192 */
+/** spec/totem/models/simulated.mu:189 */
 function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(4, 'aloneFirst', !has(state.gaveUp, node) || same(installed, setOf<NodeId>([node])))
@@ -985,11 +991,11 @@ function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installe
   state.members = x.wrote(6, put(state.members, node, installed))
 }
 
-/** spec/totem/models/simulated.mu:197 */
+/** spec/totem/models/simulated.mu:194 */
 function onTickOfResigned(x: ResignedWork, node: NodeId): void {
   const { state } = x
   state.parted = x.wrote(7, state.parted && !state.all.items.every(n => same(get(state.members, n), state.all)))
-  state.apart = x.wrote(8, state.parted ? int(state.apart + 1, '199:29') : 0)
+  state.apart = x.wrote(8, state.parted ? int(state.apart + 1, '196:29') : 0)
   x.assert(9, 'backSoon', state.apart < 25)
 }
 
@@ -1000,16 +1006,16 @@ const settingsOfResigned: Settings<ResignedConfig> = {
 }
 
 const sitesOfResigned: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 186, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 1 */ { kind: 'if', file, line: 187, column: 8, text: 'cause == FailedToReceive' },
-  /* 2 */ { kind: 'assign', file, line: 188, column: 7, text: 'gaveUp := gaveUp + { node }', field: 'gaveUp' },
-  /* 3 */ { kind: 'assign', file, line: 189, column: 7, text: 'parted := true', field: 'parted' },
-  /* 4 */ { kind: 'assert', file, line: 193, column: 24, text: 'node not in gaveUp or installed == { node }' },
-  /* 5 */ { kind: 'assign', file, line: 194, column: 5, text: 'gaveUp := gaveUp - { node }', field: 'gaveUp' },
-  /* 6 */ { kind: 'assign', file, line: 195, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 7 */ { kind: 'assign', file, line: 198, column: 5, text: 'parted := parted and not forall n in all: get(members, n) == Some(all)', field: 'parted' },
-  /* 8 */ { kind: 'assign', file, line: 199, column: 5, text: 'apart := if parted then apart + 1 else 0', field: 'apart' },
-  /* 9 */ { kind: 'assert', file, line: 200, column: 22, text: 'apart < 25' },
+  /* 0 */ { kind: 'assign', file, line: 183, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 1 */ { kind: 'if', file, line: 184, column: 8, text: 'cause == FailedToReceive' },
+  /* 2 */ { kind: 'assign', file, line: 185, column: 7, text: 'gaveUp := gaveUp + { node }', field: 'gaveUp' },
+  /* 3 */ { kind: 'assign', file, line: 186, column: 7, text: 'parted := true', field: 'parted' },
+  /* 4 */ { kind: 'assert', file, line: 190, column: 24, text: 'node not in gaveUp or installed == { node }' },
+  /* 5 */ { kind: 'assign', file, line: 191, column: 5, text: 'gaveUp := gaveUp - { node }', field: 'gaveUp' },
+  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 7 */ { kind: 'assign', file, line: 195, column: 5, text: 'parted := parted and not forall n in all: get(members, n) == Some(all)', field: 'parted' },
+  /* 8 */ { kind: 'assign', file, line: 196, column: 5, text: 'apart := if parted then apart + 1 else 0', field: 'apart' },
+  /* 9 */ { kind: 'assert', file, line: 197, column: 22, text: 'apart < 25' },
 ]
 
 const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
@@ -1030,9 +1036,9 @@ const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
 }
 
 /**
- * Who gave up, since what the others have does not reach it, is in a ring of its own before it is with anybody again: what it
- * lacks is then of an old ring, and nobody waits for it. The others go on at once without it, and find it again.
- * (spec/totem/models/simulated.mu:176)
+ * A node that failed to receive installs a ring of its own before it rejoins the others. Its missing messages then belong to an old
+ * ring, and stall no member. The others continue without it at once, and merge with it soon.
+ * (spec/totem/models/simulated.mu:173)
  */
 export const Resigned: Machine<ResignedConfig, ResignedState> = {
   kind: 'monitor',

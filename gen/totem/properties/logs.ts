@@ -42,26 +42,28 @@ import { type Ring, RingShape } from '../../totem/types.ts'
 import { type Device, DeviceShape, type TieBreaker, TieBreakerShape } from '../../votequorum/votequorum.ts'
 
 /**
- * What every correct run of totem and votequorum looks like in the logs of its nodes: laws over the lines that
- * corosync 3.1 writes of ring formation and of quorum.
+ * Properties that the logs of every correct run of Totem and votequorum satisfy. They cover the lines that corosync 3.1 writes about
+ * ring formation and quorum. `totem/properties/log-events` declares a signal for each kind of line, and `totem/properties/log-state`
+ * the records that the monitor keeps.
  *
- * A log is coarser than the wire. Without `debug` it names rings, who joined and left, and verdicts; with it also each
- * phase of ring formation. What a line says is held against what the same log said before it, and against what other
- * nodes said of the same ring. No law compares clocks, and none asks for a line that a log without `debug` does not
- * have. The lines of one node come in its order; those of different nodes in any: where a law speaks of two nodes, it
- * holds whichever of them is heard first. Taken for granted: `debug` is not switched off while a ring is formed, and a
- * node that lost its ring sequence, with its disk, is not run again under its old id.
+ * A log shows less than a capture. Without `debug` it has the rings, the nodes that joined and left, and the quorum decisions. With
+ * `debug` it also has each phase of ring formation. The monitor checks each line against the earlier lines of the same log, and
+ * against other nodes' lines about the same ring. No property compares clocks or requires `debug`. The lines of one node arrive in
+ * order, and those of different nodes may be interleaved in any way.
  *
- * Not a law: that no two partitions are quorate at once. Logs do not tell what happened at the same time; that each
- * verdict follows from the votes is judged where these are known.
+ * The monitor assumes that `debug` is not switched off while a ring forms, and that a node which lost its stored ring sequence number
+ * does not run again under its old id.
+ *
+ * The monitor does not check that at most one partition is quorate at a time, because logs do not show which events were
+ * simultaneous. It checks that each quorum decision follows from the votes, where these are known.
  */
 
 const file = 'spec/totem/properties/logs.mu'
 const { div, int, itemAt, min, sum } = partialOps(file)
 
 /**
- * What the logs are read with: the options of the cluster's corosync.conf. Heard before any log, if at all.
- * (spec/totem/properties/logs.mu:19)
+ * The options of the cluster's corosync.conf. If they are known, this signal precedes all log lines.
+ * (spec/totem/properties/logs.mu:21)
  */
 export type LogOptions = Rec & {
   readonly kind: 'LogOptions'
@@ -77,47 +79,47 @@ export type LogOptions = Rec & {
 }
 
 /**
- * A daemon starts; of an earlier life of its node only the ring sequence is left.
- * (spec/totem/properties/logs.mu:31)
+ * A daemon starts. Only the ring sequence number survives from the node's previous incarnation.
+ * (spec/totem/properties/logs.mu:33)
  */
 export type LogStart = Rec & { readonly kind: 'LogStart' }
 
 /**
- * Lines are missing from here on: a log that begins in the middle, or that says itself that it lost some.
- * (spec/totem/properties/logs.mu:33)
+ * Lines are missing here: the log begins in the middle of a run, or reports that it dropped lines.
+ * (spec/totem/properties/logs.mu:35)
  */
 export type LogGap = Rec & { readonly kind: 'LogGap' }
 
-/** Votes, or options, change while the cluster runs. (spec/totem/properties/logs.mu:35) */
+/** Votes, or options, change while the cluster runs. (spec/totem/properties/logs.mu:37) */
 export type LogVotesChange = Rec & { readonly kind: 'LogVotesChange' }
 
 /**
- * The ring sequence as the disk has it, in the name of the node's own ring.
- * (spec/totem/properties/logs.mu:37)
+ * The node has loaded its stored ring sequence number, and logs it as the id of its initial ring.
+ * (spec/totem/properties/logs.mu:39)
  */
 export type LogLoaded = Rec & { readonly kind: 'LogLoaded'; readonly ring: Ring }
 
-/** spec/totem/properties/logs.mu:38 */
+/** spec/totem/properties/logs.mu:40 */
 export type LogStored = Rec & { readonly kind: 'LogStored'; readonly seq: number }
 
-/** A phase of ring formation begins. A cause that has no name here is None. (spec/totem/properties/logs.mu:40) */
+/** A phase of ring formation begins. A cause that has no name here is None. (spec/totem/properties/logs.mu:42) */
 export type LogGather = Rec & { readonly kind: 'LogGather'; readonly cause: Cause | null }
 
-/** spec/totem/properties/logs.mu:41 */
+/** spec/totem/properties/logs.mu:43 */
 export type LogCommit = Rec & { readonly kind: 'LogCommit' }
 
-/** spec/totem/properties/logs.mu:42 */
+/** spec/totem/properties/logs.mu:44 */
 export type LogRecovery = Rec & { readonly kind: 'LogRecovery' }
 
-/** spec/totem/properties/logs.mu:43 */
+/** spec/totem/properties/logs.mu:45 */
 export type LogOperational = Rec & { readonly kind: 'LogOperational' }
 
-/** The token, or consensus, was lost in this phase. (spec/totem/properties/logs.mu:45) */
+/** The token, or consensus, was lost in this phase. (spec/totem/properties/logs.mu:47) */
 export type LogLost = Rec & { readonly kind: 'LogLost'; readonly place: LogPlace }
 
 /**
- * Whom the commit token names, one after the other, each followed by its old ring; before them those who come from
- * the same ring as this node. (spec/totem/properties/logs.mu:48)
+ * The contents of the commit token. The log lists the transitional members first, and then each member followed by its old ring.
+ * (spec/totem/properties/logs.mu:49)
  */
 export type LogTransitional = Rec & {
   readonly kind: 'LogTransitional'
@@ -125,13 +127,13 @@ export type LogTransitional = Rec & {
   readonly member: NodeId
 }
 
-/** spec/totem/properties/logs.mu:49 */
+/** spec/totem/properties/logs.mu:50 */
 export type LogPosition = Rec & { readonly kind: 'LogPosition'; readonly place: number; readonly member: NodeId }
 
-/** spec/totem/properties/logs.mu:50 */
+/** spec/totem/properties/logs.mu:51 */
 export type LogPrevious = Rec & { readonly kind: 'LogPrevious'; readonly ring: Ring }
 
-/** A ring is installed. Lists that the log has cut off are None. (spec/totem/properties/logs.mu:52) */
+/** A ring is installed. Lists that the log has cut off are None. (spec/totem/properties/logs.mu:53) */
 export type LogFormed = Rec & {
   readonly kind: 'LogFormed'
   readonly ring: Ring
@@ -140,8 +142,8 @@ export type LogFormed = Rec & {
 }
 
 /**
- * The same of corosync 2, whose rings are named by an address: `rep` is no node, but the same for all who are on the ring.
- * (spec/totem/properties/logs.mu:54)
+ * A ring is installed by corosync 2, which names rings by an address. `rep` is then no node id, but all members log the same value.
+ * (spec/totem/properties/logs.mu:55)
  */
 export type LogFormedByAddress = Rec & {
   readonly kind: 'LogFormedByAddress'
@@ -150,49 +152,49 @@ export type LogFormedByAddress = Rec & {
   readonly left: SortedSet<NodeId> | null
 }
 
-/** spec/totem/properties/logs.mu:55 */
+/** spec/totem/properties/logs.mu:56 */
 export type LogLeaveHeard = Rec & { readonly kind: 'LogLeaveHeard'; readonly member: NodeId }
 
-/** spec/totem/properties/logs.mu:56 */
+/** spec/totem/properties/logs.mu:57 */
 export type LogLeaveMissed = Rec & { readonly kind: 'LogLeaveMissed'; readonly failed: SortedSet<NodeId> }
 
 /**
- * The membership that services are synchronised with, and how it differs from the last that they were.
- * (spec/totem/properties/logs.mu:58)
+ * The membership that the services synchronise with, and its difference from the last synchronised one.
+ * (spec/totem/properties/logs.mu:59)
  */
 export type LogSyncMembers = Rec & { readonly kind: 'LogSyncMembers'; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/properties/logs.mu:59 */
+/** spec/totem/properties/logs.mu:60 */
 export type LogSyncJoined = Rec & { readonly kind: 'LogSyncJoined'; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/properties/logs.mu:60 */
+/** spec/totem/properties/logs.mu:61 */
 export type LogSyncLeft = Rec & { readonly kind: 'LogSyncLeft'; readonly members: SortedSet<NodeId> }
 
 /**
- * With the details of synchronisation: it begins; the quorum service is done. And when all services are.
- * (spec/totem/properties/logs.mu:62)
+ * Synchronisation begins, the quorum service commits, and all services are done. Only detailed logs have the first two.
+ * (spec/totem/properties/logs.mu:63)
  */
 export type LogSyncBegins = Rec & { readonly kind: 'LogSyncBegins' }
 
-/** spec/totem/properties/logs.mu:63 */
+/** spec/totem/properties/logs.mu:64 */
 export type LogSyncCommitted = Rec & { readonly kind: 'LogSyncCommitted' }
 
-/** spec/totem/properties/logs.mu:64 */
+/** spec/totem/properties/logs.mu:65 */
 export type LogSynced = Rec & { readonly kind: 'LogSynced' }
 
 /**
- * The node's verdict turns; a verdict is told, with the members that it is about.
- * (spec/totem/properties/logs.mu:66)
+ * The node gains or loses quorum (`LogPrimary`), and reports the members that its quorum decision applies to (`LogMembers`).
+ * (spec/totem/properties/logs.mu:67)
  */
 export type LogPrimary = Rec & { readonly kind: 'LogPrimary'; readonly primary: boolean }
 
-/** spec/totem/properties/logs.mu:67 */
+/** spec/totem/properties/logs.mu:68 */
 export type LogMembers = Rec & { readonly kind: 'LogMembers'; readonly members: SortedSet<NodeId> }
 
-/** Where a node is, as far as its log tells. (spec/totem/properties/logs.mu:70) */
+/** A node's phase, as far as its log shows. (spec/totem/properties/logs.mu:71) */
 export type LogPlace = 'Unsure' | 'Booting' | 'Gathering' | 'Committing' | 'Recovering' | 'Operating'
 
-/** What is known of one node. (spec/totem/properties/logs.mu:76) */
+/** The state of one node, as reconstructed from its log. (spec/totem/properties/logs.mu:77) */
 export type Logged = Rec & {
   readonly place: LogPlace
   readonly base: LogPlace
@@ -220,7 +222,7 @@ export type Logged = Rec & {
   readonly quorate: boolean | null
 }
 
-/** What nodes said of one ring. (spec/totem/properties/logs.mu:115) */
+/** The facts that the nodes have logged about one ring. (spec/totem/properties/logs.mu:116) */
 export type Met = Rec & {
   readonly members: SortedSet<NodeId> | null
   readonly olds: SortedMap<NodeId, Ring>
@@ -471,10 +473,10 @@ const Logged$ = maker<Logged>(
 const Ring$ = maker<Ring>('rep', 'seq')
 const Met$ = maker<Met>('members', 'olds', 'from', 'moved', 'verdicts')
 
-/** corosync has room for so many nodes (PROCESSOR_COUNT_MAX): no list is longer. */
+/** The most nodes that corosync supports (PROCESSOR_COUNT_MAX). No list is longer. */
 export const mostNodes: number = 384
 
-/** A log from somewhere in the middle. (spec/totem/properties/logs.mu:126) */
+/** Returns the state for a log that starts in the middle of a run. (spec/totem/properties/logs.mu:127) */
 export function unknown_(seq: number): Logged {
   return Logged$({
     place: 'Unsure',
@@ -505,9 +507,10 @@ export function unknown_(seq: number): Logged {
 }
 
 /**
- * In which phases what this speaks of can happen (`spec/totem/evs.mu`). A join that comes in Commit or Recovery is taken in
- * first, which may be told as a gather or a commit of its own, and then gives up the ring that was being formed. A lost
- * token makes a node look at its interface first, which may be told, too. (spec/totem/properties/logs.mu:157)
+ * Tests whether this cause for entering Gather is possible in the node's phase (see `totem/evs/gather`). A join that arrives in
+ * Commit or Recovery is processed first, which may log a Gather or Commit of its own, and then interrupts the membership change.
+ * After token loss a node first checks its interface, which may also be logged.
+ * (spec/totem/properties/logs.mu:158)
  */
 export function fits(cause: Cause, n: Logged): boolean {
   if (cause === 'InterfaceUp') return true
@@ -530,27 +533,33 @@ export function fits(cause: Cause, n: Logged): boolean {
   return n.place === 'Operating' || n.place === 'Recovering'
 }
 
-/** It gathers for this cause, and came there from this phase. (spec/totem/properties/logs.mu:176) */
+/**
+ * Tests whether the node entered Gather for this cause and from this phase.
+ * (spec/totem/properties/logs.mu:177)
+ */
 export function told(n: Logged, cause: Cause, from2: LogPlace): boolean {
   return n.place === 'Gathering' && n.cause === cause && (n.base === from2 || n.base === 'Unsure')
 }
 
-/** Before its first ring a node takes what comes as in Operational. (spec/totem/properties/logs.mu:179) */
+/** Before its first ring, a node handles messages as in Operational. (spec/totem/properties/logs.mu:180) */
 export function isUp(place: LogPlace): boolean {
   return place === 'Operating' || place === 'Booting'
 }
 
-/** Without the phases, or before the first of them, it may be anywhere. (spec/totem/properties/logs.mu:181) */
+/**
+ * A node may be in any phase if its log omits the phases or has not shown one yet.
+ * (spec/totem/properties/logs.mu:182)
+ */
 export function mayBe(n: Logged, place: LogPlace): boolean {
   return n.place === place || n.place === 'Unsure' || !n.detailed
 }
 
-/** spec/totem/properties/logs.mu:183 */
+/** Tests whether `a` is known and differs from `b`. (spec/totem/properties/logs.mu:185) */
 export function other(a: SortedSet<NodeId> | null, b: SortedSet<NodeId>): boolean {
   return a !== null && !same(a, b)
 }
 
-/** spec/totem/properties/logs.mu:184 */
+/** spec/totem/properties/logs.mu:186 */
 export function ascends(ring: List<NodeId>, next: NodeId): boolean {
   return ring.items.every(m => m < next)
 }
@@ -563,13 +572,13 @@ export interface LogLawsState {
   readonly votes: SortedMap<NodeId, number>
   readonly expected: number
   /**
-   * Verdicts can be told from the votes: of a quorate node the fewest there may be, and of one that is not the most.
+   * Whether the options fix a lower bound on the votes of a quorate node, and an upper bound on those of an inquorate one.
    */
   readonly countsLeast: boolean
   readonly countsMost: boolean
   readonly pair: boolean
   readonly halves: boolean
-  /** Members of one ring may come to different verdicts. */
+  /** The options allow members of one ring to reach different quorum decisions. */
   readonly mayDiffer: boolean
   readonly armed: SortedSet<Named>
 }
@@ -643,7 +652,7 @@ function react(name: string): Reaction<LogLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/logs.mu:204 */
+/** spec/totem/properties/logs.mu:206 */
 function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   const { state } = x
   const waits = options.waitForAll ?? options.twoNode
@@ -651,7 +660,7 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
     options.allowDownscale ||
     options.expectedVotesTracking ||
     options.device !== null
-  const configured = sum(options.votes.values, '208:22')
+  const configured = sum(options.votes.values, '210:22')
   state.votes = x.wrote(26, options.votes)
   state.expected = x.wrote(27, options.expectedVotes ?? configured)
   state.pair = x.wrote(28, options.twoNode)
@@ -661,14 +670,14 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   state.mayDiffer = x.wrote(32, shifts || state.halves || waits)
 }
 
-/** spec/totem/properties/logs.mu:218 */
+/** spec/totem/properties/logs.mu:220 */
 function onLogVotesChange(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.countsLeast = x.wrote(33, false)
   state.countsMost = x.wrote(34, false)
 }
 
-/** spec/totem/properties/logs.mu:223 */
+/** spec/totem/properties/logs.mu:225 */
 function onLogStart(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -692,14 +701,17 @@ function onLogStart(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** The ring that was being formed may still be named. (spec/totem/properties/logs.mu:240) */
+/**
+ * The ring that was being formed may still be logged as installed after the gap.
+ * (spec/totem/properties/logs.mu:242)
+ */
 function onLogGap(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
-  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '242:50') : n.seq)))
+  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '244:50') : n.seq)))
 }
 
-/** spec/totem/properties/logs.mu:247 */
+/** spec/totem/properties/logs.mu:249 */
 function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -708,7 +720,7 @@ function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   state.nodes = x.wrote(39, put(state.nodes, node, alter(n, { seq: ring.seq, ring })))
 }
 
-/** spec/totem/properties/logs.mu:254 */
+/** spec/totem/properties/logs.mu:256 */
 function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -716,14 +728,14 @@ function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   state.nodes = x.wrote(41, put(state.nodes, node, alter(n, { seq, stored: seq })))
 }
 
-/** spec/totem/properties/logs.mu:262 */
+/** spec/totem/properties/logs.mu:264 */
 function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   x.assert(42, 'operationalNamesRing', !n.due)
-  if (cause === null) {} else {
+  if (cause !== null) {
     x.assert(43, 'causeFitsPhase', n.place === 'Unsure' || !n.detailed || fits(cause, n))
-  }
+  } else {}
   x.assert(44, 'missedLeaveIsTold', !other(n.owed, emptySet<NodeId>()))
   state.nodes = x.wrote(
     45,
@@ -743,13 +755,13 @@ function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:280 */
+/** spec/totem/properties/logs.mu:279 */
 function onLogLost(x: LogLawsWork, { place }: LogLost, node: NodeId): void {
   const n = logged(x, node)
   x.assert(46, 'lostInItsPhase', mayBe(n, place))
 }
 
-/** spec/totem/properties/logs.mu:284 */
+/** spec/totem/properties/logs.mu:283 */
 function onLogCommit(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -771,7 +783,7 @@ function onLogCommit(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:297 */
+/** spec/totem/properties/logs.mu:296 */
 function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -794,7 +806,7 @@ function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:310 */
+/** spec/totem/properties/logs.mu:309 */
 function onLogOperational(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -805,7 +817,7 @@ function onLogOperational(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:318 */
+/** spec/totem/properties/logs.mu:317 */
 function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -822,7 +834,7 @@ function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, n
   }
 }
 
-/** spec/totem/properties/logs.mu:332 */
+/** spec/totem/properties/logs.mu:331 */
 function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -834,12 +846,12 @@ function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: Nod
   }
 }
 
-/** All members are shown the same commit token. (spec/totem/properties/logs.mu:342) */
+/** All members receive the same commit token. (spec/totem/properties/logs.mu:341) */
 function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   if (x.asked(64, n.complete && size(n.positions) !== 0)) {
-    const member = itemAt(n.positions, size(n.positions) - 1, '345:20')
+    const member = itemAt(n.positions, size(n.positions) - 1, '344:20')
     x.assert(65, 'listedInRecovery', n.place === 'Recovering' && !has(keysOf(n.olds), member))
     x.assert(66, 'comesFromItsRing', member !== node || n.ring === null || same(n.ring, old))
     state.nodes = x.wrote(
@@ -848,7 +860,7 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
     )
     if (x.asked(68, n.stored >= 0)) {
       x.assert(69, 'ringIsNew', old.seq < n.stored)
-      const ring = Ring$({ rep: itemAt(n.positions, 0, '351:30'), seq: n.stored })
+      const ring = Ring$({ rep: itemAt(n.positions, 0, '350:30'), seq: n.stored })
       const m = met(x, ring)
       x.assert(70, 'oneCommitToken', same(get(m.olds, member) ?? old, old))
       x.assert(71, 'comesAsCommitted', has(setOf<Ring>([old, justStarted(member)]), get(m.from, member) ?? old))
@@ -857,13 +869,13 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
   }
 }
 
-/** spec/totem/properties/logs.mu:364 */
+/** spec/totem/properties/logs.mu:363 */
 function onLogSyncBegins(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.nodes = x.wrote(72, put(state.nodes, node, alter(logged(x, node), { detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:365 */
+/** spec/totem/properties/logs.mu:364 */
 function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -889,7 +901,7 @@ function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: Nod
   )
 }
 
-/** spec/totem/properties/logs.mu:386 */
+/** spec/totem/properties/logs.mu:385 */
 function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -900,7 +912,7 @@ function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeI
   state.nodes = x.wrote(82, put(state.nodes, node, alter(n, { came: members })))
 }
 
-/** spec/totem/properties/logs.mu:394 */
+/** spec/totem/properties/logs.mu:393 */
 function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -910,21 +922,21 @@ function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): 
   state.nodes = x.wrote(85, put(state.nodes, node, alter(n, { went: members })))
 }
 
-/** spec/totem/properties/logs.mu:414 */
+/** spec/totem/properties/logs.mu:413 */
 function onLogFormed(x: LogLawsWork, { ring, joined, left }: LogFormed, node: NodeId): void {
   const n = logged(x, node)
   if (x.asked(86, n.view !== null)) {
-    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '416:57'))
+    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '415:57'))
   }
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:419 */
+/** spec/totem/properties/logs.mu:418 */
 function onLogFormedByAddress(x: LogLawsWork, { ring, joined, left }: LogFormedByAddress, node: NodeId): void {
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:508 */
+/** spec/totem/properties/logs.mu:498 */
 function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -936,7 +948,7 @@ function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId
   }
 }
 
-/** spec/totem/properties/logs.mu:515 */
+/** spec/totem/properties/logs.mu:505 */
 function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -945,14 +957,14 @@ function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: Node
   state.nodes = x.wrote(92, put(state.nodes, node, alter(n, { owed: n.owed === null ? null : emptySet<NodeId>() })))
 }
 
-/** spec/totem/properties/logs.mu:524 */
+/** spec/totem/properties/logs.mu:514 */
 function onLogSyncCommitted(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   state.nodes = x.wrote(93, put(state.nodes, node, alter(n, { synced: n.view, done: true, detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:528 */
+/** spec/totem/properties/logs.mu:518 */
 function onLogSynced(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -961,7 +973,7 @@ function onLogSynced(x: LogLawsWork, node: NodeId): void {
   state.nodes = x.wrote(96, put(state.nodes, node, alter(n, { synced: n.view, done: true })))
 }
 
-/** spec/totem/properties/logs.mu:534 */
+/** spec/totem/properties/logs.mu:524 */
 function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -969,19 +981,19 @@ function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): vo
   state.nodes = x.wrote(98, put(state.nodes, node, alter(n, { quorate: primary })))
 }
 
-/** spec/totem/properties/logs.mu:539 */
+/** spec/totem/properties/logs.mu:529 */
 function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): void {
   const n = logged(x, node)
   x.assert(99, 'verdictOfTheRing', !other(n.view, members))
   if (x.asked(100, same(n.members, members) && size(members) !== 0)) {
     const quorate = n.quorate
-    if (quorate === null) {} else {
+    if (quorate !== null) {
       judge(x, node, n, members, quorate)
-    }
+    } else {}
   }
 }
 
-/** spec/totem/properties/logs.mu:420 */
+/** spec/totem/properties/logs.mu:419 */
 function install(
   x: LogLawsWork,
   node: NodeId,
@@ -997,12 +1009,12 @@ function install(
   } else {
     x.assert(3, 'ringSeqRises', ring.seq > n.seq)
   }
-  if (joined === null) {} else {
+  if (joined !== null) {
     x.assert(4, 'joinedAreMembers', n.view === null || subset(joined, viewOf(n)))
     const moved = without(viewOf(n), joined)
-    if (left === null) {} else {
+    if (left !== null) {
       addsUp(x, n, joined, left)
-    }
+    } else {}
     if (x.asked(5, n.view !== null)) {
       x.assert(6, 'movedTogether', !n.due || !isToldWhole(n) || same(moved, toSet(n.transitional)))
     }
@@ -1010,7 +1022,7 @@ function install(
       x.assert(8, 'joinedIsDifference', same(n.came, joinedOf(n, moved)))
       x.assert(9, 'leftIsDifference', same(n.went, leftOf(n, moved)))
     }
-  }
+  } else {}
   if (x.asked(10, n.view !== null)) {
     const members = viewOf(n)
     const m = met(x, ring)
@@ -1049,24 +1061,24 @@ function install(
 }
 
 /**
- * The new membership is the old one without those who left, and with those who joined.
- * (spec/totem/properties/logs.mu:475)
+ * Checks that the new membership is the old one, minus the nodes that left, plus those that joined.
+ * (spec/totem/properties/logs.mu:468)
  */
 function addsUp(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
   const old = n.members
-  if (old === null) {} else {
+  if (old !== null) {
     x.assert(14, 'leftWereMembers', subset(went, old))
     x.assert(
       15,
       'membersAddUp',
       !meets(without(old, went), came) && (n.view === null || same(viewOf(n), union(without(old, went), came))),
     )
-  }
+  } else {}
 }
 
 /**
- * Two members of a ring that come from one ring say so of each other, and two that do not, do not.
- * (spec/totem/properties/logs.mu:487)
+ * Records a node's previous ring. Two members must list each other as transitional exactly if they come from the same ring.
+ * (spec/totem/properties/logs.mu:477)
  */
 function remember(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: SortedSet<NodeId> | null): void {
   const m = met(x, ring)
@@ -1101,46 +1113,49 @@ function remember(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: S
   }
 }
 
-/** spec/totem/properties/logs.mu:549 */
+/** spec/totem/properties/logs.mu:536 */
 function judge(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeId>, quorate: boolean): void {
   const { state } = x
   const ring = n.ring
-  if (ring === null) {} else {
+  if (ring !== null) {
     const m = met(x, ring)
     if (x.asked(18, !has(m.verdicts, node))) {
       x.assert(19, 'oneVerdict', state.mayDiffer || m.verdicts.values.every(theirs => theirs === quorate))
       know(x, ring, alter(m, { verdicts: merge(m.verdicts, mapOf<NodeId, boolean>([[node, quorate]])) }))
     }
-  }
-  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '561:17')
+  } else {}
+  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '545:17')
   const needed = Math.max(
-    div(int(state.expected + 2, '563:23'), 2, '563:22'),
-    div(int(total + 2, '563:45'), 2, '563:44'),
+    div(int(state.expected + 2, '547:23'), 2, '547:22'),
+    div(int(total + 2, '547:45'), 2, '547:44'),
   )
   const most: number = state.pair && size(members) <= 2 ? 1 : needed
-  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '566:42')) : most
+  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '550:42')) : most
   if (x.asked(20, subset(members, keysOf(state.votes)))) {
     x.assert(21, 'quorateHasVotes', !state.countsLeast || !quorate || total >= least2)
     x.assert(22, 'votesMakeQuorate', !state.countsMost || quorate || total < most)
   }
 }
 
-/** The last 256 rings at most, by their sequence. (spec/totem/properties/logs.mu:574) */
+/**
+ * Stores a ring's record. At most 256 rings are kept, and those with the lowest sequence number are dropped first.
+ * (spec/totem/properties/logs.mu:558)
+ */
 function know(x: LogLawsWork, ring: Ring, m: Met): void {
   const { state } = x
   if (x.asked(23, !has(state.rings, ring) && size(state.rings) >= 256)) {
-    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '576:18')
+    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '560:18')
     state.rings = x.wrote(24, keepPairs(state.rings, (r2, one) => r2.seq > edge))
   }
   state.rings = x.wrote(25, put(state.rings, ring, m))
 }
 
-/** spec/totem/properties/logs.mu:201 */
+/** spec/totem/properties/logs.mu:203 */
 function logged({ state }: LogLawsReading, node: NodeId): Logged {
   return get(state.nodes, node) ?? unknown_(-1)
 }
 
-/** spec/totem/properties/logs.mu:202 */
+/** spec/totem/properties/logs.mu:204 */
 function met({ state }: LogLawsReading, ring: Ring): Met {
   return get(state.rings, ring) ??
     Met$({
@@ -1152,18 +1167,21 @@ function met({ state }: LogLawsReading, ring: Ring): Met {
     })
 }
 
-/** spec/totem/properties/logs.mu:328 */
+/** spec/totem/properties/logs.mu:327 */
 function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
   if (all === null) return null
   return has(all, member)
 }
 
-/** The commit token was told from its first member to its last. (spec/totem/properties/logs.mu:360) */
+/**
+ * Tests whether the node is in Recovery and has logged an old ring for each listed member of the commit token.
+ * (spec/totem/properties/logs.mu:359)
+ */
 function isWhole(n: Logged): boolean {
   return n.complete && n.place === 'Recovering' && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/** Who of the last ring comes along, by the commit token. (spec/totem/properties/logs.mu:383) */
+/** Returns the transitional membership according to the commit token. (spec/totem/properties/logs.mu:382) */
 function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(n.olds).filter(([m, old]) => same(old, get(n.olds, node)) && isIn(n.members, m) === true).map(
@@ -1172,41 +1190,47 @@ function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   )
 }
 
-/** spec/totem/properties/logs.mu:401 */
+/** spec/totem/properties/logs.mu:400 */
 function viewOf(n: Logged): SortedSet<NodeId> {
   const them = n.view
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:405 */
+/** spec/totem/properties/logs.mu:404 */
 function syncedOf(n: Logged): SortedSet<NodeId> {
   const them = n.synced
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:409 */
+/** spec/totem/properties/logs.mu:408 */
 function tellsJoined(n: Logged): boolean {
   return n.view !== null && n.synced !== null
 }
 
-/** Who was synchronised and did not come along left, even if it is back. (spec/totem/properties/logs.mu:411) */
+/**
+ * A synchronised member outside the transitional membership counts as having left, even if it is in the new ring.
+ * (spec/totem/properties/logs.mu:410)
+ */
 function leftOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(syncedOf(n), moved)
 }
 
-/** spec/totem/properties/logs.mu:412 */
+/** spec/totem/properties/logs.mu:411 */
 function joinedOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(viewOf(n), intersect(syncedOf(n), moved))
 }
 
-/** spec/totem/properties/logs.mu:472 */
+/** spec/totem/properties/logs.mu:465 */
 function isToldWhole(n: Logged): boolean {
   return n.complete && size(n.positions) !== 0 && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/** Who has just started comes from a ring that nobody else was on. (spec/totem/properties/logs.mu:485) */
+/**
+ * Returns a placeholder for the old ring of a node that has just started. No other node shares that ring.
+ * (spec/totem/properties/logs.mu:475)
+ */
 function justStarted(node: NodeId): Ring {
   return Ring$({ rep: node, seq: -1 })
 }
@@ -1218,107 +1242,107 @@ const settings: Settings<LogLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 422, column: 33, text: 'n.due or n.place == Operating or n.place == Unsure or not n.detailed' },
-  /* 1 */ { kind: 'if', file, line: 423, column: 8, text: 'n.stored >= 0' },
-  /* 2 */ { kind: 'assert', file, line: 424, column: 28, text: 'ring.seq == n.stored' },
-  /* 3 */ { kind: 'assert', file, line: 426, column: 28, text: 'ring.seq > n.seq' },
-  /* 4 */ { kind: 'assert', file, line: 431, column: 34, text: 'n.view == None or came subset viewOf(n)' },
-  /* 5 */ { kind: 'if', file, line: 437, column: 12, text: 'n.view != None' },
-  /* 6 */ { kind: 'assert', file, line: 438, column: 33, text: 'n.due implies not isToldWhole(n) or moved == toSet(n.transitional)' },
-  /* 7 */ { kind: 'if', file, line: 440, column: 12, text: 'tellsJoined(n)' },
-  /* 8 */ { kind: 'assert', file, line: 441, column: 38, text: 'n.came == joinedOf(n, moved)' },
-  /* 9 */ { kind: 'assert', file, line: 442, column: 36, text: 'n.went == leftOf(n, moved)' },
-  /* 10 */ { kind: 'if', file, line: 446, column: 8, text: 'n.view != None' },
-  /* 11 */ { kind: 'assert', file, line: 449, column: 29, text: 'not other(m.members, members)' },
-  /* 12 */ { kind: 'assert', file, line: 452, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
-  /* 13 */ { kind: 'assign', file, line: 456, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: n.due, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, due: false, complete: false, left: left, owed: if n.due and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.due then Some({}) else None }', field: 'nodes' },
-  /* 14 */ { kind: 'assert', file, line: 479, column: 33, text: 'went subset old' },
-  /* 15 */ { kind: 'assert', file, line: 480, column: 30, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
-  /* 16 */ { kind: 'assert', file, line: 493, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
-  /* 17 */ { kind: 'assert', file, line: 498, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
-  /* 18 */ { kind: 'if', file, line: 554, column: 12, text: 'node not in m.verdicts' },
-  /* 19 */ { kind: 'assert', file, line: 556, column: 30, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
-  /* 20 */ { kind: 'if', file, line: 567, column: 8, text: 'members subset keys(votes)' },
-  /* 21 */ { kind: 'assert', file, line: 568, column: 31, text: 'not countsLeast or not quorate or total >= least' },
-  /* 22 */ { kind: 'assert', file, line: 569, column: 32, text: 'not countsMost or quorate or total < most' },
-  /* 23 */ { kind: 'if', file, line: 575, column: 8, text: 'ring not in rings and size(rings) >= 256' },
-  /* 24 */ { kind: 'assign', file, line: 577, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
-  /* 25 */ { kind: 'assign', file, line: 579, column: 5, text: 'rings[ring] := m', field: 'rings' },
-  /* 26 */ { kind: 'assign', file, line: 209, column: 5, text: 'votes := options.votes', field: 'votes' },
-  /* 27 */ { kind: 'assign', file, line: 210, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
-  /* 28 */ { kind: 'assign', file, line: 211, column: 5, text: 'pair := options.twoNode', field: 'pair' },
-  /* 29 */ { kind: 'assign', file, line: 212, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
-  /* 30 */ { kind: 'assign', file, line: 213, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
-  /* 31 */ { kind: 'assign', file, line: 215, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
-  /* 32 */ { kind: 'assign', file, line: 216, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
-  /* 33 */ { kind: 'assign', file, line: 219, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
-  /* 34 */ { kind: 'assign', file, line: 220, column: 5, text: 'countsMost := false', field: 'countsMost' },
-  /* 35 */ { kind: 'assign', file, line: 225, column: 5, text: 'nodes[node] := unknown( n.seq ) with { place: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), owed: Some({}), quorate: Some(false) }', field: 'nodes' },
-  /* 36 */ { kind: 'assign', file, line: 242, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
-  /* 37 */ { kind: 'assert', file, line: 249, column: 29, text: 'ring.rep == node' },
-  /* 38 */ { kind: 'assert', file, line: 251, column: 26, text: 'ring.seq > n.seq' },
-  /* 39 */ { kind: 'assign', file, line: 252, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
-  /* 40 */ { kind: 'assert', file, line: 256, column: 26, text: 'seq > n.seq' },
-  /* 41 */ { kind: 'assign', file, line: 257, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
-  /* 42 */ { kind: 'assert', file, line: 264, column: 34, text: 'not n.due' },
-  /* 43 */ { kind: 'assert', file, line: 267, column: 41, text: 'n.place == Unsure or not n.detailed or fits(c, n)' },
-  /* 44 */ { kind: 'assert', file, line: 269, column: 31, text: 'not other(n.owed, {})' },
-  /* 45 */ { kind: 'assign', file, line: 270, column: 5, text: 'nodes[node] := n with { place: Gathering, base: if n.hurried then n.base else if n.detailed then n.place else Unsure, cause: cause, hurried: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
-  /* 46 */ { kind: 'assert', file, line: 282, column: 28, text: 'mayBe(n, place)' },
-  /* 47 */ { kind: 'assert', file, line: 288, column: 31, text: 'mayBe(n, Gathering) or again' },
-  /* 48 */ { kind: 'assign', file, line: 289, column: 5, text: 'nodes[node] := n with { place: Committing, base: if again then n.place else Committing, hurried: again, detailed: true, complete: false }', field: 'nodes' },
-  /* 49 */ { kind: 'assert', file, line: 299, column: 33, text: 'mayBe(n, Committing) and not n.hurried' },
-  /* 50 */ { kind: 'assign', file, line: 300, column: 5, text: 'nodes[node] := n with { place: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
-  /* 51 */ { kind: 'assert', file, line: 312, column: 38, text: 'mayBe(n, Recovering)' },
-  /* 52 */ { kind: 'assign', file, line: 313, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: true, due: true }', field: 'nodes' },
-  /* 53 */ { kind: 'if', file, line: 320, column: 8, text: 'n.complete' },
-  /* 54 */ { kind: 'assert', file, line: 321, column: 32, text: 'n.place == Recovering and place == size(n.transitional) and n.positions == []' },
-  /* 55 */ { kind: 'assert', file, line: 322, column: 28, text: 'place < mostNodes' },
-  /* 56 */ { kind: 'assert', file, line: 323, column: 25, text: 'ascends(n.transitional, member)' },
-  /* 57 */ { kind: 'assert', file, line: 324, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
-  /* 58 */ { kind: 'assign', file, line: 325, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
-  /* 59 */ { kind: 'if', file, line: 334, column: 8, text: 'n.complete' },
-  /* 60 */ { kind: 'assert', file, line: 335, column: 32, text: 'n.place == Recovering and place == size(n.positions) and size(n.olds) == place' },
-  /* 61 */ { kind: 'assert', file, line: 336, column: 28, text: 'place < mostNodes' },
-  /* 62 */ { kind: 'assert', file, line: 337, column: 25, text: 'ascends(n.positions, member)' },
-  /* 63 */ { kind: 'assign', file, line: 338, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
-  /* 64 */ { kind: 'if', file, line: 344, column: 8, text: 'n.complete and n.positions != []' },
-  /* 65 */ { kind: 'assert', file, line: 346, column: 32, text: 'n.place == Recovering and member not in keys(n.olds)' },
-  /* 66 */ { kind: 'assert', file, line: 347, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
-  /* 67 */ { kind: 'assign', file, line: 348, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
-  /* 68 */ { kind: 'if', file, line: 349, column: 10, text: 'n.stored >= 0' },
-  /* 69 */ { kind: 'assert', file, line: 350, column: 27, text: 'old.seq < n.stored' },
-  /* 70 */ { kind: 'assert', file, line: 353, column: 32, text: 'get(m.olds, member) ?? old == old' },
-  /* 71 */ { kind: 'assert', file, line: 354, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
-  /* 72 */ { kind: 'assign', file, line: 364, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
-  /* 73 */ { kind: 'assert', file, line: 367, column: 23, text: 'node in members' },
-  /* 74 */ { kind: 'assert', file, line: 368, column: 30, text: 'mayBe(n, Recovering) or n.place == Operating and not n.due' },
-  /* 75 */ { kind: 'if', file, line: 369, column: 8, text: 'n.complete and n.place == Recovering' },
-  /* 76 */ { kind: 'assert', file, line: 370, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
-  /* 77 */ { kind: 'assert', file, line: 371, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
-  /* 78 */ { kind: 'assign', file, line: 373, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
-  /* 79 */ { kind: 'assert', file, line: 388, column: 30, text: 'n.view == None or members subset viewOf(n)' },
-  /* 80 */ { kind: 'if', file, line: 389, column: 8, text: 'isWhole(n)' },
-  /* 81 */ { kind: 'assert', file, line: 390, column: 34, text: 'not tellsJoined(n) or members == joinedOf(n, toSet(n.transitional))' },
-  /* 82 */ { kind: 'assign', file, line: 392, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
-  /* 83 */ { kind: 'if', file, line: 396, column: 8, text: 'isWhole(n)' },
-  /* 84 */ { kind: 'assert', file, line: 397, column: 32, text: 'not tellsJoined(n) or members == leftOf(n, toSet(n.transitional))' },
-  /* 85 */ { kind: 'assign', file, line: 399, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
-  /* 86 */ { kind: 'if', file, line: 416, column: 8, text: 'n.view != None' },
-  /* 87 */ { kind: 'assert', file, line: 416, column: 45, text: 'ring.rep == min(viewOf(n))' },
-  /* 88 */ { kind: 'if', file, line: 511, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
-  /* 89 */ { kind: 'assign', file, line: 512, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
-  /* 90 */ { kind: 'assert', file, line: 517, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
-  /* 91 */ { kind: 'assert', file, line: 518, column: 31, text: 'not other(n.owed, failed)' },
-  /* 92 */ { kind: 'assign', file, line: 519, column: 5, text: 'nodes[node] := n with { owed: if n.owed == None then None else Some({}) }', field: 'nodes' },
-  /* 93 */ { kind: 'assign', file, line: 526, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
-  /* 94 */ { kind: 'assert', file, line: 530, column: 34, text: 'not n.due' },
-  /* 95 */ { kind: 'assert', file, line: 531, column: 31, text: 'not other(n.owed, {})' },
-  /* 96 */ { kind: 'assign', file, line: 532, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
-  /* 97 */ { kind: 'assert', file, line: 536, column: 26, text: 'n.quorate != Some(primary)' },
-  /* 98 */ { kind: 'assign', file, line: 537, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
-  /* 99 */ { kind: 'assert', file, line: 541, column: 30, text: 'not other(n.view, members)' },
-  /* 100 */ { kind: 'if', file, line: 542, column: 8, text: 'n.members == Some(members) and members != {}' },
+  /* 0 */ { kind: 'assert', file, line: 421, column: 33, text: 'n.due or n.place == Operating or n.place == Unsure or not n.detailed' },
+  /* 1 */ { kind: 'if', file, line: 422, column: 8, text: 'n.stored >= 0' },
+  /* 2 */ { kind: 'assert', file, line: 423, column: 28, text: 'ring.seq == n.stored' },
+  /* 3 */ { kind: 'assert', file, line: 425, column: 28, text: 'ring.seq > n.seq' },
+  /* 4 */ { kind: 'assert', file, line: 428, column: 32, text: 'n.view == None or came subset viewOf(n)' },
+  /* 5 */ { kind: 'if', file, line: 431, column: 10, text: 'n.view != None' },
+  /* 6 */ { kind: 'assert', file, line: 432, column: 31, text: 'n.due implies not isToldWhole(n) or moved == toSet(n.transitional)' },
+  /* 7 */ { kind: 'if', file, line: 434, column: 10, text: 'tellsJoined(n)' },
+  /* 8 */ { kind: 'assert', file, line: 435, column: 36, text: 'n.came == joinedOf(n, moved)' },
+  /* 9 */ { kind: 'assert', file, line: 436, column: 34, text: 'n.went == leftOf(n, moved)' },
+  /* 10 */ { kind: 'if', file, line: 439, column: 8, text: 'n.view != None' },
+  /* 11 */ { kind: 'assert', file, line: 442, column: 29, text: 'not other(m.members, members)' },
+  /* 12 */ { kind: 'assert', file, line: 445, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
+  /* 13 */ { kind: 'assign', file, line: 449, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: n.due, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, due: false, complete: false, left: left, owed: if n.due and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.due then Some({}) else None }', field: 'nodes' },
+  /* 14 */ { kind: 'assert', file, line: 470, column: 31, text: 'went subset old' },
+  /* 15 */ { kind: 'assert', file, line: 471, column: 28, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
+  /* 16 */ { kind: 'assert', file, line: 483, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
+  /* 17 */ { kind: 'assert', file, line: 488, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
+  /* 18 */ { kind: 'if', file, line: 539, column: 10, text: 'node not in m.verdicts' },
+  /* 19 */ { kind: 'assert', file, line: 541, column: 28, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
+  /* 20 */ { kind: 'if', file, line: 551, column: 8, text: 'members subset keys(votes)' },
+  /* 21 */ { kind: 'assert', file, line: 552, column: 31, text: 'not countsLeast or not quorate or total >= least' },
+  /* 22 */ { kind: 'assert', file, line: 553, column: 32, text: 'not countsMost or quorate or total < most' },
+  /* 23 */ { kind: 'if', file, line: 559, column: 8, text: 'ring not in rings and size(rings) >= 256' },
+  /* 24 */ { kind: 'assign', file, line: 561, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
+  /* 25 */ { kind: 'assign', file, line: 563, column: 5, text: 'rings[ring] := m', field: 'rings' },
+  /* 26 */ { kind: 'assign', file, line: 211, column: 5, text: 'votes := options.votes', field: 'votes' },
+  /* 27 */ { kind: 'assign', file, line: 212, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
+  /* 28 */ { kind: 'assign', file, line: 213, column: 5, text: 'pair := options.twoNode', field: 'pair' },
+  /* 29 */ { kind: 'assign', file, line: 214, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
+  /* 30 */ { kind: 'assign', file, line: 215, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
+  /* 31 */ { kind: 'assign', file, line: 217, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
+  /* 32 */ { kind: 'assign', file, line: 218, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
+  /* 33 */ { kind: 'assign', file, line: 221, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
+  /* 34 */ { kind: 'assign', file, line: 222, column: 5, text: 'countsMost := false', field: 'countsMost' },
+  /* 35 */ { kind: 'assign', file, line: 227, column: 5, text: 'nodes[node] := unknown( n.seq ) with { place: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), owed: Some({}), quorate: Some(false) }', field: 'nodes' },
+  /* 36 */ { kind: 'assign', file, line: 244, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
+  /* 37 */ { kind: 'assert', file, line: 251, column: 29, text: 'ring.rep == node' },
+  /* 38 */ { kind: 'assert', file, line: 253, column: 26, text: 'ring.seq > n.seq' },
+  /* 39 */ { kind: 'assign', file, line: 254, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
+  /* 40 */ { kind: 'assert', file, line: 258, column: 26, text: 'seq > n.seq' },
+  /* 41 */ { kind: 'assign', file, line: 259, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
+  /* 42 */ { kind: 'assert', file, line: 266, column: 34, text: 'not n.due' },
+  /* 43 */ { kind: 'assert', file, line: 267, column: 50, text: 'n.place == Unsure or not n.detailed or fits(c, n)' },
+  /* 44 */ { kind: 'assert', file, line: 268, column: 31, text: 'not other(n.owed, {})' },
+  /* 45 */ { kind: 'assign', file, line: 269, column: 5, text: 'nodes[node] := n with { place: Gathering, base: if n.hurried then n.base else if n.detailed then n.place else Unsure, cause: cause, hurried: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
+  /* 46 */ { kind: 'assert', file, line: 281, column: 28, text: 'mayBe(n, place)' },
+  /* 47 */ { kind: 'assert', file, line: 287, column: 31, text: 'mayBe(n, Gathering) or again' },
+  /* 48 */ { kind: 'assign', file, line: 288, column: 5, text: 'nodes[node] := n with { place: Committing, base: if again then n.place else Committing, hurried: again, detailed: true, complete: false }', field: 'nodes' },
+  /* 49 */ { kind: 'assert', file, line: 298, column: 33, text: 'mayBe(n, Committing) and not n.hurried' },
+  /* 50 */ { kind: 'assign', file, line: 299, column: 5, text: 'nodes[node] := n with { place: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
+  /* 51 */ { kind: 'assert', file, line: 311, column: 38, text: 'mayBe(n, Recovering)' },
+  /* 52 */ { kind: 'assign', file, line: 312, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: true, due: true }', field: 'nodes' },
+  /* 53 */ { kind: 'if', file, line: 319, column: 8, text: 'n.complete' },
+  /* 54 */ { kind: 'assert', file, line: 320, column: 32, text: 'n.place == Recovering and place == size(n.transitional) and n.positions == []' },
+  /* 55 */ { kind: 'assert', file, line: 321, column: 28, text: 'place < mostNodes' },
+  /* 56 */ { kind: 'assert', file, line: 322, column: 25, text: 'ascends(n.transitional, member)' },
+  /* 57 */ { kind: 'assert', file, line: 323, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
+  /* 58 */ { kind: 'assign', file, line: 324, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
+  /* 59 */ { kind: 'if', file, line: 333, column: 8, text: 'n.complete' },
+  /* 60 */ { kind: 'assert', file, line: 334, column: 32, text: 'n.place == Recovering and place == size(n.positions) and size(n.olds) == place' },
+  /* 61 */ { kind: 'assert', file, line: 335, column: 28, text: 'place < mostNodes' },
+  /* 62 */ { kind: 'assert', file, line: 336, column: 25, text: 'ascends(n.positions, member)' },
+  /* 63 */ { kind: 'assign', file, line: 337, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
+  /* 64 */ { kind: 'if', file, line: 343, column: 8, text: 'n.complete and n.positions != []' },
+  /* 65 */ { kind: 'assert', file, line: 345, column: 32, text: 'n.place == Recovering and member not in keys(n.olds)' },
+  /* 66 */ { kind: 'assert', file, line: 346, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
+  /* 67 */ { kind: 'assign', file, line: 347, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
+  /* 68 */ { kind: 'if', file, line: 348, column: 10, text: 'n.stored >= 0' },
+  /* 69 */ { kind: 'assert', file, line: 349, column: 27, text: 'old.seq < n.stored' },
+  /* 70 */ { kind: 'assert', file, line: 352, column: 32, text: 'get(m.olds, member) ?? old == old' },
+  /* 71 */ { kind: 'assert', file, line: 353, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
+  /* 72 */ { kind: 'assign', file, line: 363, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
+  /* 73 */ { kind: 'assert', file, line: 366, column: 23, text: 'node in members' },
+  /* 74 */ { kind: 'assert', file, line: 367, column: 30, text: 'mayBe(n, Recovering) or n.place == Operating and not n.due' },
+  /* 75 */ { kind: 'if', file, line: 368, column: 8, text: 'n.complete and n.place == Recovering' },
+  /* 76 */ { kind: 'assert', file, line: 369, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
+  /* 77 */ { kind: 'assert', file, line: 370, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
+  /* 78 */ { kind: 'assign', file, line: 372, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
+  /* 79 */ { kind: 'assert', file, line: 387, column: 30, text: 'n.view == None or members subset viewOf(n)' },
+  /* 80 */ { kind: 'if', file, line: 388, column: 8, text: 'isWhole(n)' },
+  /* 81 */ { kind: 'assert', file, line: 389, column: 34, text: 'not tellsJoined(n) or members == joinedOf(n, toSet(n.transitional))' },
+  /* 82 */ { kind: 'assign', file, line: 391, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
+  /* 83 */ { kind: 'if', file, line: 395, column: 8, text: 'isWhole(n)' },
+  /* 84 */ { kind: 'assert', file, line: 396, column: 32, text: 'not tellsJoined(n) or members == leftOf(n, toSet(n.transitional))' },
+  /* 85 */ { kind: 'assign', file, line: 398, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
+  /* 86 */ { kind: 'if', file, line: 415, column: 8, text: 'n.view != None' },
+  /* 87 */ { kind: 'assert', file, line: 415, column: 45, text: 'ring.rep == min(viewOf(n))' },
+  /* 88 */ { kind: 'if', file, line: 501, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
+  /* 89 */ { kind: 'assign', file, line: 502, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
+  /* 90 */ { kind: 'assert', file, line: 507, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
+  /* 91 */ { kind: 'assert', file, line: 508, column: 31, text: 'not other(n.owed, failed)' },
+  /* 92 */ { kind: 'assign', file, line: 509, column: 5, text: 'nodes[node] := n with { owed: if n.owed == None then None else Some({}) }', field: 'nodes' },
+  /* 93 */ { kind: 'assign', file, line: 516, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
+  /* 94 */ { kind: 'assert', file, line: 520, column: 34, text: 'not n.due' },
+  /* 95 */ { kind: 'assert', file, line: 521, column: 31, text: 'not other(n.owed, {})' },
+  /* 96 */ { kind: 'assign', file, line: 522, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
+  /* 97 */ { kind: 'assert', file, line: 526, column: 26, text: 'n.quorate != Some(primary)' },
+  /* 98 */ { kind: 'assign', file, line: 527, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
+  /* 99 */ { kind: 'assert', file, line: 531, column: 30, text: 'not other(n.view, members)' },
+  /* 100 */ { kind: 'if', file, line: 532, column: 8, text: 'n.members == Some(members) and members != {}' },
 ]
 
 const rules: Rules<LogLawsConfig, LogLawsState> = {
@@ -1338,12 +1362,12 @@ const rules: Rules<LogLawsConfig, LogLawsState> = {
   draft: (before, write) => produce<LogLawsState, Open<LogLawsState>>(before, write),
 }
 
-/** spec/totem/properties/logs.mu:186 */
+/** spec/totem/properties/logs.mu:188 */
 export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'totem/properties/logs',
-  hash: 'd7c897b7f3e6acbd8910daabb41526b6224009532a545028100069205faddcd3',
+  hash: '627392509df0d82d32bceb84a7bd9548fb24d17d643379cb7be726e9234b22ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

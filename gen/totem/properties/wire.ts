@@ -46,63 +46,62 @@ import {
 import { type Mcasted, McastedShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /**
- * What every correct run of totem looks like from outside: laws over the datagrams that a capture shows.
+ * Properties that a packet capture of every correct run of Totem satisfies.
  *
- * A capture is a witness with gaps. So no law speaks of what was not seen: each is drawn from datagrams that are
- * there, and holds however many others are missing. Where a law needs more than that, its comment says so. All take
- * the order of the capture for the order of events: files of several machines, put together by their clocks, may break
- * laws that nobody broke.
+ * A capture may lack datagrams. Each property therefore depends only on the datagrams present, and holds however many are missing,
+ * unless its comment states a further assumption. All properties take the order of the capture as the order of events, so captures
+ * merged from several machines by their clocks may show false violations.
  *
- * Not a law, although every capture we have keeps it: that a node's own count of its messages (`ordinal`) rises with
- * their numbers. What waited through a change of rings is sent behind what the services said since.
+ * The monitor does not check that a node's `ordinal` rises with the sequence numbers, although it does in all our captures. A message
+ * that was queued during a membership change is sent after the later messages of service synchronisation.
  */
 
 const file = 'spec/totem/properties/wire.mu'
 const { int, itemAt, max, min, mod, range, round, valueAt } = partialOps(file)
 
 /**
- * A datagram as a node sent it; the monitor hears it `at` that node. `dest` is None until the receiver has spoken
- * once. A message that is sent again is heard again. (spec/totem/properties/wire.mu:16)
+ * A datagram was sent by the node that the signal is `at`. `dest` is None until the receiver has sent a datagram itself. Each
+ * retransmission is a signal too. (spec/totem/properties/wire.mu:15)
  */
 export type TokenSent = Rec & { readonly kind: 'TokenSent'; readonly token: Token; readonly dest: NodeId | null }
 
 /**
- * `at` is who sent this copy, which may be another than the one that made the message. `path` is a number for the
- * address that the copy went to. (spec/totem/properties/wire.mu:19)
+ * `at` is the node that sent this copy, which need not be the originator. `path` identifies the destination address.
+ * (spec/totem/properties/wire.mu:17)
  */
 export type McastSent = Rec & { readonly kind: 'McastSent'; readonly of: Mcasted; readonly path: number }
 
-/** spec/totem/properties/wire.mu:20 */
+/** spec/totem/properties/wire.mu:18 */
 export type JoinSent = Rec & { readonly kind: 'JoinSent'; readonly join: Join }
 
-/** spec/totem/properties/wire.mu:21 */
+/** spec/totem/properties/wire.mu:19 */
 export type CommitTokenSent = Rec & {
   readonly kind: 'CommitTokenSent'
   readonly token: CommitToken
   readonly dest: NodeId | null
 }
 
-/** spec/totem/properties/wire.mu:22 */
+/** spec/totem/properties/wire.mu:20 */
 export type MergeDetectSent = Rec & { readonly kind: 'MergeDetectSent'; readonly ring: Ring }
 
-/** spec/totem/properties/wire.mu:23 */
+/** spec/totem/properties/wire.mu:21 */
 export type HoldCancelSent = Rec & { readonly kind: 'HoldCancelSent'; readonly ring: Ring }
 
 /**
- * A datagram as it came to a node, where the capture shows both ends of its way.
- * (spec/totem/properties/wire.mu:25)
+ * A datagram arrived at a node. These signals occur only if the capture shows both ends of the path.
+ * (spec/totem/properties/wire.mu:23)
  */
 export type TokenArrived = Rec & { readonly kind: 'TokenArrived'; readonly token: Token }
 
-/** spec/totem/properties/wire.mu:26 */
+/** spec/totem/properties/wire.mu:24 */
 export type McastArrived = Rec & { readonly kind: 'McastArrived'; readonly of: Mcasted }
 
-/** spec/totem/properties/wire.mu:28 */
+/** spec/totem/properties/wire.mu:26 */
 export type Passed = Rec & { readonly token: Token; readonly sender: NodeId; readonly dest: NodeId | null }
 
 /**
- * What is known of one ring. Numbers that begin at 0 or -1 stand for "nothing seen yet".
- * (spec/totem/properties/wire.mu:31)
+ * The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet.
+ * (spec/totem/properties/wire.mu:29)
  */
 export type Watched = Rec & {
   readonly born: number
@@ -228,20 +227,20 @@ const Watched$ = maker<Watched>(
   'firstPlain',
 )
 
-/** spec/totem/properties/wire.mu:56 */
+/** spec/totem/properties/wire.mu:54 */
 export function isOld(m: Mcasted): boolean {
   return m.body.kind === 'Old'
 }
 
 /**
- * Who sends this hop: the representative sends the first, then one after the other around the ring.
- * (spec/totem/properties/wire.mu:59)
+ * Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order.
+ * (spec/totem/properties/wire.mu:57)
  */
 export function turnOf(members: List<NodeId>, hop: number): NodeId {
-  return itemAt(members, mod(hop, size(members), '59:58'), '59:50')
+  return itemAt(members, mod(hop, size(members), '57:58'), '57:50')
 }
 
-/** spec/totem/properties/wire.mu:61 */
+/** spec/totem/properties/wire.mu:59 */
 export function sameEntry(a: Entry, b: Entry): boolean {
   return same(a.oldRing, b.oldRing) && a.aru === b.aru && a.delivered === b.delivered
 }
@@ -251,9 +250,11 @@ export interface WireLawsConfig {}
 export interface WireLawsState {
   readonly rings: SortedMap<Ring, Watched>
   readonly met: number
-  /** The highest ring sequence of each node's joins: that ring, if it ever was on it, it has left for good. */
+  /**
+   * The highest ring sequence number in each node's joins. The node has left that ring and all earlier ones permanently.
+   */
   readonly leftAt: SortedMap<NodeId, number>
-  /** The highest ring sequence of all that each node said. */
+  /** The highest ring sequence number that each node has sent. */
   readonly said: SortedMap<NodeId, number>
   readonly armed: SortedSet<Named>
 }
@@ -299,7 +300,7 @@ function react(name: string): Reaction<WireLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/wire.mu:121 */
+/** spec/totem/properties/wire.mu:119 */
 function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
@@ -307,13 +308,13 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   x.assert(
     9,
     'holdsToken',
-    (size(w.members) === 0 || turnOf(w.members, token.hop) === node) && mayHold(w, int(token.hop - 1, '126:97'), node),
+    (size(w.members) === 0 || turnOf(w.members, token.hop) === node) && mayHold(w, int(token.hop - 1, '124:97'), node),
   )
   x.assert(10, 'startedByRep', !(token.hop === 0) || node === token.ring.rep)
   x.assert(
     11,
     'passedToNext',
-    size(w.members) === 0 || dest === null || dest === turnOf(w.members, int(token.hop + 1, '128:92')),
+    size(w.members) === 0 || dest === null || dest === turnOf(w.members, int(token.hop + 1, '126:92')),
   )
   x.assert(12, 'oneToken', isSame(w, token, node))
   x.assert(13, 'hopsRise', token.hop >= (get(w.hops, node) ?? 0))
@@ -323,16 +324,16 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   x.assert(
     17,
     'numberedByHolder',
-    countOf(w, int(token.hop - 1, '137:18')) < 0 ||
+    countOf(w, int(token.hop - 1, '135:18')) < 0 ||
       range(
-        int(countOf(w, int(token.hop - 1, '138:36')) + 1, '138:25'),
-        Math.min(token.seq, int(countOf(w, int(token.hop - 1, '138:84')) + 1000, '138:73')),
-        '138:24',
+        int(countOf(w, int(token.hop - 1, '136:36')) + 1, '136:25'),
+        Math.min(token.seq, int(countOf(w, int(token.hop - 1, '136:84')) + 1000, '136:73')),
+        '136:24',
       ).items.every(s => madeBy(w, s, node)),
   )
   let next: Watched = alter(w, { hops: merge(w.hops, mapOf<NodeId, number>([[node, token.hop]])) })
   if (x.asked(18, !has(w.tokens, token.hop))) {
-    const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '142:98'))
+    const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '140:98'))
     next = alter(next, {
       tokens: merge(all, mapOf<number, Passed>([[token.hop, Passed$({ token, sender: node, dest })]])),
     })
@@ -346,12 +347,12 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   if (x.asked(21, token.hop > w.top)) {
     next = alter(next, { top: token.hop, visit: emptyMap<number, number>() })
   }
-  x.assert(22, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '151:47')) > next.recovered)
+  x.assert(22, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '149:47')) > next.recovered)
   know(x, token.ring, next)
   heard(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:175 */
+/** spec/totem/properties/wire.mu:173 */
 function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, token.ring)
@@ -361,7 +362,7 @@ function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId):
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:184 */
+/** spec/totem/properties/wire.mu:182 */
 function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, of2.ring)
@@ -376,8 +377,8 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
       pairs(w.tokens).every(
         ([h, p]) => p.sender === of2.from ||
           p.token.seq < of2.seq ||
-          !has(w.tokens, int(h - 1, '195:58')) ||
-          countOf(w, int(h - 1, '195:94')) >= of2.seq
+          !has(w.tokens, int(h - 1, '193:58')) ||
+          countOf(w, int(h - 1, '193:94')) >= of2.seq
       ),
   )
   const fresh2 = holder(w) === node && of2.from === node && of2.seq > countOf(w, w.top)
@@ -387,7 +388,7 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
     next = alter(next, { visit: merge(w.visit, mapOf<number, number>([[path, of2.seq]])) })
   }
   if (x.asked(31, isNew)) {
-    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '203:57') - 512, '203:57')
+    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '201:57') - 512, '201:57')
     const all = edge < 0 ? w.mcasts : keepPairs(w.mcasts, (s, m) => s > edge)
     next = alter(next, {
       mcasts: merge(all, mapOf<number, Mcasted>([[of2.seq, of2]])),
@@ -399,14 +400,14 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
       next = alter(next, { firstPlain: Math.min(w.firstPlain ?? of2.seq, of2.seq) })
     }
     x.assert(33, 'piecesGoOn', goOn(lastBefore(w.mcasts, of2), of2) && goOn(of2, firstBehind(w.mcasts, of2)))
-    x.assert(34, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '217:49')) > next.recovered)
-    x.assert(35, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '218:48')) > next.lastOld)
+    x.assert(34, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '215:49')) > next.recovered)
+    x.assert(35, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '216:48')) > next.lastOld)
   }
   know(x, of2.ring, next)
   heard(x, node, of2.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:260 */
+/** spec/totem/properties/wire.mu:258 */
 function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, of2.ring)
@@ -416,7 +417,7 @@ function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:268 */
+/** spec/totem/properties/wire.mu:266 */
 function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   const { state } = x
   x.assert(38, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
@@ -428,23 +429,23 @@ function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   }
 }
 
-/** spec/totem/properties/wire.mu:279 */
+/** spec/totem/properties/wire.mu:277 */
 function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
   const count = size(token.members)
   x.assert(42, 'leftForGood', token.ring.seq > (get(state.leftAt, node) ?? -1))
-  x.assert(43, 'lowestIsRep', itemAt(token.members, 0, '283:25') === token.ring.rep)
+  x.assert(43, 'lowestIsRep', itemAt(token.members, 0, '281:25') === token.ring.rep)
   x.assert(44, 'oneMembership', size(w.members) === 0 || same(w.members, token.members))
-  x.assert(45, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '287:78'))
-  x.assert(46, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '288:65')) === node)
+  x.assert(45, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '285:78'))
+  x.assert(46, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '286:65')) === node)
   x.assert(47, 'filledByPosition', token.index === Math.min(token.hop, count))
   x.assert(48, 'passedToNext', dest === null || dest === turnOf(token.members, token.hop))
   x.assert(
     49,
     'entriesStay',
     indices(token.entries).items.every(
-      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '292:77'), itemAt(w.entries, i, '292:95'))
+      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '290:77'), itemAt(w.entries, i, '290:95'))
     ),
   )
   x.assert(50, 'ringIsNew', token.entries.items.every(e => e.oldRing.seq < token.ring.seq))
@@ -456,7 +457,7 @@ function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, no
   heard(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:304 */
+/** spec/totem/properties/wire.mu:302 */
 function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: NodeId): void {
   const { state } = x
   x.assert(51, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
@@ -465,14 +466,14 @@ function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: Nod
 }
 
 /**
- * A node that has left a ring may still say this of it: it does not know whether the token is held there.
- * (spec/totem/properties/wire.mu:310)
+ * A node may send this for a ring that it has left, since it does not know whether the token is still held there.
+ * (spec/totem/properties/wire.mu:308)
  */
 function onHoldCancelSent(x: WireLawsWork, { ring }: HoldCancelSent, node: NodeId): void {
   x.assert(53, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
 }
 
-/** spec/totem/properties/wire.mu:314 */
+/** spec/totem/properties/wire.mu:312 */
 function heard(x: WireLawsWork, node: NodeId, seq: number): void {
   const { state } = x
   if (x.asked(0, (get(state.said, node) ?? -1) < seq)) {
@@ -481,15 +482,15 @@ function heard(x: WireLawsWork, node: NodeId, seq: number): void {
 }
 
 /**
- * The last 32 rings at most: of one whose members all crashed no join ever tells that it is over.
- * (spec/totem/properties/wire.mu:319)
+ * Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
+ * (spec/totem/properties/wire.mu:317)
  */
 function know(x: WireLawsWork, ring: Ring, w: Watched): void {
   const { state } = x
   if (x.asked(2, !has(state.rings, ring))) {
-    state.met = x.wrote(3, int(state.met + 1, '321:14'))
+    state.met = x.wrote(3, int(state.met + 1, '319:14'))
     if (x.asked(4, size(state.rings) >= 32)) {
-      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '323:22')
+      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '321:22')
       state.rings = x.wrote(5, keepPairs(state.rings, (r, one2) => one2.born !== oldest))
     }
   }
@@ -497,8 +498,8 @@ function know(x: WireLawsWork, ring: Ring, w: Watched): void {
 }
 
 /**
- * A ring is over when all its members have left it; of one whose members are not known, its representative.
- * (spec/totem/properties/wire.mu:331)
+ * Drops each ring that all its members have left. If the members are unknown, the representative alone counts.
+ * (spec/totem/properties/wire.mu:329)
  */
 function forget(x: WireLawsWork): void {
   const { state } = x
@@ -513,7 +514,7 @@ function forget(x: WireLawsWork): void {
   )
 }
 
-/** spec/totem/properties/wire.mu:73 */
+/** spec/totem/properties/wire.mu:71 */
 function watched({ state }: WireLawsReading, ring: Ring): Watched {
   return get(state.rings, ring) ??
     Watched$({
@@ -533,26 +534,26 @@ function watched({ state }: WireLawsReading, ring: Ring): Watched {
     })
 }
 
-/** spec/totem/properties/wire.mu:91 */
+/** spec/totem/properties/wire.mu:89 */
 function mayBeOf(node: NodeId, members: List<NodeId>): boolean {
   return size(members) === 0 || includes(members, node)
 }
 
-/** Whether `node` may have been sent the token of this hop. (spec/totem/properties/wire.mu:93) */
+/** Whether `node` may have been sent the token of this hop. (spec/totem/properties/wire.mu:91) */
 function mayHold(w: Watched, hop: number, node: NodeId): boolean {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return true
   return given2.dest === null || given2.dest === node
 }
 
-/** Who was sent the highest token that was seen. (spec/totem/properties/wire.mu:101) */
+/** Returns the receiver of the highest token seen. (spec/totem/properties/wire.mu:99) */
 function holder(w: Watched): NodeId | null {
   const given2 = get(w.tokens, w.top)
   if (given2 === null) return null
-  return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '105:65')) : given2.dest
+  return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '103:65')) : given2.dest
 }
 
-/** spec/totem/properties/wire.mu:108 */
+/** spec/totem/properties/wire.mu:106 */
 function countOf(w: Watched, hop: number): number {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return -1
@@ -560,22 +561,21 @@ function countOf(w: Watched, hop: number): number {
 }
 
 /**
- * A member is in Recovery for its first four visits, and for four more after the token said that there is more.
- * Until the hop that this gives, all numbers are of messages that pass on old ones.
- * (spec/totem/properties/wire.mu:117)
+ * Returns the hop up to which all sequence numbers belong to encapsulated old messages. A member stays in Recovery for its first
+ * four visits, and for four more after a token with `moreOld`. (spec/totem/properties/wire.mu:115)
  */
 function recoveryUntil(w: Watched): number {
-  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '117:71')
+  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '115:71')
 }
 
-/** spec/totem/properties/wire.mu:156 */
+/** spec/totem/properties/wire.mu:154 */
 function isSame(w: Watched, token: Token, node: NodeId): boolean {
   const given2 = get(w.tokens, token.hop)
   if (given2 === null) return true
   return same(given2.token, token) && given2.sender === node
 }
 
-/** spec/totem/properties/wire.mu:163 */
+/** spec/totem/properties/wire.mu:161 */
 function inLine(w: Watched, token: Token): boolean {
   if (token.hop > w.top) {
     return countOf(w, w.top) <= token.seq
@@ -583,42 +583,42 @@ function inLine(w: Watched, token: Token): boolean {
   return pairs(w.tokens).every(([h, p]) => h < token.hop ? p.token.seq <= token.seq : p.token.seq >= token.seq)
 }
 
-/** spec/totem/properties/wire.mu:167 */
+/** spec/totem/properties/wire.mu:165 */
 function madeBy(w: Watched, seq: number, node: NodeId): boolean {
   const m = get(w.mcasts, seq)
   if (m === null) return true
   return m.from === node
 }
 
-/** spec/totem/properties/wire.mu:180 */
+/** spec/totem/properties/wire.mu:178 */
 function sentAs(w: Watched, token: Token): boolean {
-  return same(valueAt(w.tokens, token.hop, '180:47').token, token)
+  return same(valueAt(w.tokens, token.hop, '178:47').token, token)
 }
 
 /**
- * The maker's last message before this one, or its first behind it, if every number between them is known.
- * (spec/totem/properties/wire.mu:225)
+ * These return the originator's previous and next message, if all messages in between were captured.
+ * (spec/totem/properties/wire.mu:223)
  */
 function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq - 1, '226:15')
+  let seq: number = int(of2.seq - 1, '224:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '227:5')
-    seq = int(seq - 1, '227:63')
+    round(turn, 2000, '225:5')
+    seq = int(seq - 1, '225:63')
   }
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:230 */
+/** spec/totem/properties/wire.mu:228 */
 function firstBehind(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq + 1, '231:15')
+  let seq: number = int(of2.seq + 1, '229:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '232:5')
-    seq = int(seq + 1, '232:63')
+    round(turn, 2000, '230:5')
+    seq = int(seq + 1, '230:63')
   }
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:235 */
+/** spec/totem/properties/wire.mu:233 */
 function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
@@ -626,14 +626,14 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 }
 
 /**
- * Only what goes on has to be gone on with: what went on in a packet of an older ring is continued on this one.
- * (spec/totem/properties/wire.mu:243)
+ * Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
+ * (spec/totem/properties/wire.mu:241)
  */
 function goOn(first2: Mcasted | null, second: Mcasted | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-/** spec/totem/properties/wire.mu:245 */
+/** spec/totem/properties/wire.mu:243 */
 function goesOn(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -644,7 +644,7 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-/** spec/totem/properties/wire.mu:252 */
+/** spec/totem/properties/wire.mu:250 */
 function continues(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -662,60 +662,60 @@ const settings: Settings<WireLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 315, column: 8, text: 'get(said, node) ?? -1 < seq' },
-  /* 1 */ { kind: 'assign', file, line: 315, column: 38, text: 'said[node] := seq', field: 'said' },
-  /* 2 */ { kind: 'if', file, line: 320, column: 8, text: 'ring not in rings' },
-  /* 3 */ { kind: 'assign', file, line: 321, column: 7, text: 'met := met + 1', field: 'met' },
-  /* 4 */ { kind: 'if', file, line: 322, column: 10, text: 'size(rings) >= 32' },
-  /* 5 */ { kind: 'assign', file, line: 324, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
-  /* 6 */ { kind: 'assign', file, line: 327, column: 5, text: 'rings[ring] := w', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 332, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
-  /* 8 */ { kind: 'assert', file, line: 124, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 9 */ { kind: 'assert', file, line: 126, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
-  /* 10 */ { kind: 'assert', file, line: 127, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
-  /* 11 */ { kind: 'assert', file, line: 128, column: 26, text: 'w.members == [] or dest == None or dest == Some(turnOf(w.members, token.hop + 1))' },
-  /* 12 */ { kind: 'assert', file, line: 130, column: 22, text: 'isSame(w, token, node)' },
-  /* 13 */ { kind: 'assert', file, line: 131, column: 22, text: 'token.hop >= get(w.hops, node) ?? 0' },
-  /* 14 */ { kind: 'assert', file, line: 132, column: 27, text: 'inLine(w, token)' },
-  /* 15 */ { kind: 'assert', file, line: 133, column: 25, text: 'token.aru <= token.seq' },
-  /* 16 */ { kind: 'assert', file, line: 135, column: 23, text: 'get(w.own, node) ?? 0 <= token.seq' },
-  /* 17 */ { kind: 'assert', file, line: 137, column: 7, text: 'countOf(w, token.hop - 1) < 0 or forall s in [countOf(w, token.hop - 1) + 1 .. min(token.seq, countOf(w, token.hop - 1) + 1_000)]: madeBy(w, s, node)' },
-  /* 18 */ { kind: 'if', file, line: 141, column: 8, text: 'token.hop not in w.tokens' },
-  /* 19 */ { kind: 'if', file, line: 145, column: 8, text: 'token.moreOld' },
-  /* 20 */ { kind: 'if', file, line: 146, column: 8, text: 'token.hop <= recoveryUntil(next)' },
-  /* 21 */ { kind: 'if', file, line: 149, column: 8, text: 'token.hop > w.top' },
-  /* 22 */ { kind: 'assert', file, line: 151, column: 28, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 23 */ { kind: 'when', file, line: 177, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
-  /* 24 */ { kind: 'assert', file, line: 178, column: 27, text: 'token.hop not in w.tokens or sentAs(w, token)' },
-  /* 25 */ { kind: 'assert', file, line: 186, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
-  /* 26 */ { kind: 'assert', file, line: 187, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
-  /* 27 */ { kind: 'assert', file, line: 189, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 28 */ { kind: 'assert', file, line: 193, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
-  /* 29 */ { kind: 'assert', file, line: 199, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
-  /* 30 */ { kind: 'if', file, line: 201, column: 8, text: 'fresh' },
-  /* 31 */ { kind: 'if', file, line: 202, column: 8, text: 'isNew' },
-  /* 32 */ { kind: 'if', file, line: 209, column: 10, text: 'isOld(of)' },
-  /* 33 */ { kind: 'assert', file, line: 215, column: 26, text: 'goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))' },
-  /* 34 */ { kind: 'assert', file, line: 217, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 35 */ { kind: 'assert', file, line: 218, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
-  /* 36 */ { kind: 'when', file, line: 262, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
-  /* 37 */ { kind: 'assert', file, line: 263, column: 27, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 38 */ { kind: 'assert', file, line: 270, column: 31, text: 'join.ringSeq >= get(said, node) ?? 0' },
-  /* 39 */ { kind: 'assert', file, line: 271, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
-  /* 40 */ { kind: 'if', file, line: 273, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
-  /* 41 */ { kind: 'assign', file, line: 274, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
-  /* 42 */ { kind: 'assert', file, line: 282, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 43 */ { kind: 'assert', file, line: 283, column: 25, text: 'token.members[0] == token.ring.rep' },
-  /* 44 */ { kind: 'assert', file, line: 285, column: 27, text: 'w.members == [] or w.members == token.members' },
-  /* 45 */ { kind: 'assert', file, line: 287, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
-  /* 46 */ { kind: 'assert', file, line: 288, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
-  /* 47 */ { kind: 'assert', file, line: 289, column: 30, text: 'token.index == min(token.hop, count)' },
-  /* 48 */ { kind: 'assert', file, line: 290, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
-  /* 49 */ { kind: 'assert', file, line: 292, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
-  /* 50 */ { kind: 'assert', file, line: 293, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
-  /* 51 */ { kind: 'assert', file, line: 305, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
-  /* 52 */ { kind: 'assert', file, line: 306, column: 25, text: 'node == ring.rep' },
-  /* 53 */ { kind: 'assert', file, line: 310, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
+  /* 0 */ { kind: 'if', file, line: 313, column: 8, text: 'get(said, node) ?? -1 < seq' },
+  /* 1 */ { kind: 'assign', file, line: 313, column: 38, text: 'said[node] := seq', field: 'said' },
+  /* 2 */ { kind: 'if', file, line: 318, column: 8, text: 'ring not in rings' },
+  /* 3 */ { kind: 'assign', file, line: 319, column: 7, text: 'met := met + 1', field: 'met' },
+  /* 4 */ { kind: 'if', file, line: 320, column: 10, text: 'size(rings) >= 32' },
+  /* 5 */ { kind: 'assign', file, line: 322, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
+  /* 6 */ { kind: 'assign', file, line: 325, column: 5, text: 'rings[ring] := w', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 330, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
+  /* 8 */ { kind: 'assert', file, line: 122, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 9 */ { kind: 'assert', file, line: 124, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
+  /* 10 */ { kind: 'assert', file, line: 125, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
+  /* 11 */ { kind: 'assert', file, line: 126, column: 26, text: 'w.members == [] or dest == None or dest == Some(turnOf(w.members, token.hop + 1))' },
+  /* 12 */ { kind: 'assert', file, line: 128, column: 22, text: 'isSame(w, token, node)' },
+  /* 13 */ { kind: 'assert', file, line: 129, column: 22, text: 'token.hop >= get(w.hops, node) ?? 0' },
+  /* 14 */ { kind: 'assert', file, line: 130, column: 27, text: 'inLine(w, token)' },
+  /* 15 */ { kind: 'assert', file, line: 131, column: 25, text: 'token.aru <= token.seq' },
+  /* 16 */ { kind: 'assert', file, line: 133, column: 23, text: 'get(w.own, node) ?? 0 <= token.seq' },
+  /* 17 */ { kind: 'assert', file, line: 135, column: 7, text: 'countOf(w, token.hop - 1) < 0 or forall s in [countOf(w, token.hop - 1) + 1 .. min(token.seq, countOf(w, token.hop - 1) + 1_000)]: madeBy(w, s, node)' },
+  /* 18 */ { kind: 'if', file, line: 139, column: 8, text: 'token.hop not in w.tokens' },
+  /* 19 */ { kind: 'if', file, line: 143, column: 8, text: 'token.moreOld' },
+  /* 20 */ { kind: 'if', file, line: 144, column: 8, text: 'token.hop <= recoveryUntil(next)' },
+  /* 21 */ { kind: 'if', file, line: 147, column: 8, text: 'token.hop > w.top' },
+  /* 22 */ { kind: 'assert', file, line: 149, column: 28, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 23 */ { kind: 'when', file, line: 175, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
+  /* 24 */ { kind: 'assert', file, line: 176, column: 27, text: 'token.hop not in w.tokens or sentAs(w, token)' },
+  /* 25 */ { kind: 'assert', file, line: 184, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
+  /* 26 */ { kind: 'assert', file, line: 185, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
+  /* 27 */ { kind: 'assert', file, line: 187, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 28 */ { kind: 'assert', file, line: 191, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
+  /* 29 */ { kind: 'assert', file, line: 197, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
+  /* 30 */ { kind: 'if', file, line: 199, column: 8, text: 'fresh' },
+  /* 31 */ { kind: 'if', file, line: 200, column: 8, text: 'isNew' },
+  /* 32 */ { kind: 'if', file, line: 207, column: 10, text: 'isOld(of)' },
+  /* 33 */ { kind: 'assert', file, line: 213, column: 26, text: 'goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))' },
+  /* 34 */ { kind: 'assert', file, line: 215, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 35 */ { kind: 'assert', file, line: 216, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
+  /* 36 */ { kind: 'when', file, line: 260, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
+  /* 37 */ { kind: 'assert', file, line: 261, column: 27, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 38 */ { kind: 'assert', file, line: 268, column: 31, text: 'join.ringSeq >= get(said, node) ?? 0' },
+  /* 39 */ { kind: 'assert', file, line: 269, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
+  /* 40 */ { kind: 'if', file, line: 271, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
+  /* 41 */ { kind: 'assign', file, line: 272, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
+  /* 42 */ { kind: 'assert', file, line: 280, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 43 */ { kind: 'assert', file, line: 281, column: 25, text: 'token.members[0] == token.ring.rep' },
+  /* 44 */ { kind: 'assert', file, line: 283, column: 27, text: 'w.members == [] or w.members == token.members' },
+  /* 45 */ { kind: 'assert', file, line: 285, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
+  /* 46 */ { kind: 'assert', file, line: 286, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
+  /* 47 */ { kind: 'assert', file, line: 287, column: 30, text: 'token.index == min(token.hop, count)' },
+  /* 48 */ { kind: 'assert', file, line: 288, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
+  /* 49 */ { kind: 'assert', file, line: 290, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
+  /* 50 */ { kind: 'assert', file, line: 291, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
+  /* 51 */ { kind: 'assert', file, line: 303, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
+  /* 52 */ { kind: 'assert', file, line: 304, column: 25, text: 'node == ring.rep' },
+  /* 53 */ { kind: 'assert', file, line: 308, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
 ]
 
 const rules: Rules<WireLawsConfig, WireLawsState> = {
@@ -730,7 +730,7 @@ const rules: Rules<WireLawsConfig, WireLawsState> = {
   draft: (before, write) => produce<WireLawsState, Open<WireLawsState>>(before, write),
 }
 
-/** spec/totem/properties/wire.mu:63 */
+/** spec/totem/properties/wire.mu:61 */
 export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',

@@ -39,37 +39,39 @@ import {
 } from '../../votequorum/votequorum.ts'
 
 /**
- * What a corosync.conf with a quorum device is checked for, over the same abstract membership as in votequorum/models/conf.
+ * The properties that a corosync.conf with a quorum device is checked against, over the abstract membership of votequorum/models/conf.
  *
- * The arbiter (of corosync: corosync-qnetd) is a party to the network like a node, and no member of any ring: it votes for the
- * nodes that it is together with. So whatever the network falls into, it votes for one partition at most, or for
- * none: this is what its algorithms promise (ffsplit and lms of corosync-qdevice(8)), and it is assumed here and not checked. For
- * which partition is not said: any choice is looked at, and so is the loss of the arbiter, and of one node's connection to it.
- * In one step of the model everybody has heard the arbiter's answer: while it is on its way members of a view may disagree, in
- * corosync as well, and that is no finding.
+ * The arbiter (corosync-qnetd) is in the network like a node, but is a member of no ring. It votes for the nodes in its own partition,
+ * and so for at most one partition. The algorithms ffsplit and lms of corosync-qdevice(8) guarantee this, and it is assumed here, not
+ * checked. The models explore every choice of partition, the loss of the arbiter, and the loss of one node's connection to it. All
+ * nodes receive the arbiter's answer in one step. In corosync, members may disagree while the answer is in transit, and that is not a
+ * finding.
  */
 
 const file = 'spec/votequorum/models/conf-device.mu'
 
-/** Who can talk to whom: nodes, and the arbiter. (spec/votequorum/models/conf-device.mu:15) */
+/** A partition of the network, which may include the arbiter. (spec/votequorum/models/conf-device.mu:14) */
 export type Met = Rec & { readonly kind: 'Met'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/votequorum/models/conf-device.mu:16 */
+/** spec/votequorum/models/conf-device.mu:15 */
 export type Say = Rec & { readonly kind: 'Say'; readonly payload: Payload }
 
-/** spec/votequorum/models/conf-device.mu:17 */
+/** spec/votequorum/models/conf-device.mu:16 */
 export type Hear = Rec & { readonly kind: 'Hear'; readonly payload: Payload; readonly from: NodeId }
 
 /**
- * To the client itself: votequorum has the device's answer for the ring that comes next.
- * (spec/votequorum/models/conf-device.mu:19)
+ * The client signals to itself that votequorum has the device's vote for the next ring.
+ * (spec/votequorum/models/conf-device.mu:18)
  */
 export type Polled = Rec & { readonly kind: 'Polled' }
 
-/** All nodes are in one ring. (spec/votequorum/models/conf-device.mu:21) */
+/** All nodes are in one ring. (spec/votequorum/models/conf-device.mu:20) */
 export type AllMet = Rec & { readonly kind: 'AllMet' }
 
-/** A choice of the world: this node no longer reaches the arbiter. (spec/votequorum/models/conf-device.mu:23) */
+/**
+ * An input from the environment: this node loses its connection to the arbiter.
+ * (spec/votequorum/models/conf-device.mu:22)
+ */
 export type LoseArbiter = Rec & { readonly kind: 'LoseArbiter' }
 
 export const MetShape: RecordShape = {
@@ -110,18 +112,18 @@ const Ring$ = maker<Ring>('rep', 'seq')
 
 export interface DeviceClientConfig {
   readonly arbiter: NodeId
-  /** An arbiter that promises nothing (the algorithm test): it is there, and votes for everybody who reaches it. */
+  /** Models the algorithm "test", which guarantees nothing: the arbiter votes for every connected node. */
   readonly everywhere: boolean
-  /** How many nodes there are, where it matters when all have met. */
+  /** The number of nodes, for models that need `AllMet`. */
   readonly all: number
 }
 
 export interface DeviceClientState {
   readonly members: SortedSet<NodeId>
-  /** The arbiter votes for this ring; and this node hears it say so. */
+  /** Whether the arbiter votes for this ring. The vote reaches this node only while it is `connected`. */
   readonly votes: boolean
   readonly connected: boolean
-  /** A new ring is met, and votequorum has not heard of it. */
+  /** A new ring has formed, and votequorum has not been notified yet. */
   readonly joining: boolean
   readonly armed: SortedSet<Named>
 }
@@ -165,15 +167,15 @@ function reactOfDeviceClient(name: string): Reaction<DeviceClientWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:46 */
+/** spec/votequorum/models/conf-device.mu:45 */
 function onStart(x: DeviceClientWork): void {
   x.emit(RegisterDevice$({ kind: 'RegisterDevice', name: 'device' }))
 }
 
 /**
- * Before the first ring a node is alone with what it says. The device is the same everywhere, so what is said of its name
- * and its votes is news to nobody; and what is said of a poll just before a new ring is said again on it.
- * (spec/votequorum/models/conf-device.mu:49)
+ * Before the first ring, messages are delivered only locally. So are messages about the device, which is the same on all nodes. A
+ * `NodeInfo` just before a new ring is dropped, because it is sent again on that ring.
+ * (spec/votequorum/models/conf-device.mu:48)
  */
 function onMulticast(x: DeviceClientWork, { payload }: Multicast): void {
   const { self, state } = x
@@ -185,12 +187,12 @@ function onMulticast(x: DeviceClientWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/votequorum/models/conf-device.mu:57 */
+/** spec/votequorum/models/conf-device.mu:56 */
 function onHear(x: DeviceClientWork, { payload, from: from2 }: Hear): void {
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/votequorum/models/conf-device.mu:59 */
+/** spec/votequorum/models/conf-device.mu:58 */
 function onMet(x: DeviceClientWork, { members: all }: Met): void {
   const { config, state } = x
   if (x.asked(2, has(all, config.arbiter) && !state.votes)) {
@@ -210,19 +212,19 @@ function onMet(x: DeviceClientWork, { members: all }: Met): void {
   }
 }
 
-/** spec/votequorum/models/conf-device.mu:71 */
+/** spec/votequorum/models/conf-device.mu:70 */
 function onPolled(x: DeviceClientWork): void {
   const { state } = x
   state.joining = x.wrote(9, false)
   x.emit(Regular$({ kind: 'Regular', ring: own(x), members: state.members }))
 }
 
-/** spec/votequorum/models/conf-device.mu:75 */
+/** spec/votequorum/models/conf-device.mu:74 */
 function onNodeListChanged(x: DeviceClientWork): void {
   poll(x)
 }
 
-/** spec/votequorum/models/conf-device.mu:76 */
+/** spec/votequorum/models/conf-device.mu:75 */
 function onLoseArbiter(x: DeviceClientWork): void {
   const { state } = x
   if (!x.asked(10, state.connected)) return x.refuse(10) // it was lost before
@@ -230,13 +232,13 @@ function onLoseArbiter(x: DeviceClientWork): void {
   poll(x)
 }
 
-/** spec/votequorum/models/conf-device.mu:82 */
+/** spec/votequorum/models/conf-device.mu:81 */
 function poll(x: DeviceClientWork): void {
   const { state } = x
   x.emit(PollDevice$({ kind: 'PollDevice', name: 'device', castsVote: state.votes && state.connected, ring: own(x) }))
 }
 
-/** spec/votequorum/models/conf-device.mu:44 */
+/** spec/votequorum/models/conf-device.mu:43 */
 function own({ self }: DeviceClientGiven): Ring {
   return Ring$({ rep: self, seq: 0 })
 }
@@ -255,18 +257,18 @@ const settingsOfDeviceClient: Settings<DeviceClientConfig> = {
 }
 
 const sitesOfDeviceClient: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 51, column: 8, text: 'ofDevice or members == {}' },
-  /* 1 */ { kind: 'if', file, line: 53, column: 15, text: 'not joining' },
-  /* 2 */ { kind: 'if', file, line: 61, column: 8, text: 'config.arbiter in all and not votes' },
-  /* 3 */ { kind: 'assign', file, line: 61, column: 46, text: 'connected := true', field: 'connected' },
-  /* 4 */ { kind: 'assign', file, line: 62, column: 5, text: 'votes := config.everywhere or config.arbiter in all', field: 'votes' },
-  /* 5 */ { kind: 'assign', file, line: 65, column: 5, text: 'members := ring', field: 'members' },
-  /* 6 */ { kind: 'assign', file, line: 66, column: 5, text: 'joining := isNew', field: 'joining' },
-  /* 7 */ { kind: 'if', file, line: 67, column: 8, text: 'config.all > 0 and size(ring) == config.all' },
-  /* 8 */ { kind: 'if', file, line: 69, column: 8, text: 'isNew' },
-  /* 9 */ { kind: 'assign', file, line: 72, column: 5, text: 'joining := false', field: 'joining' },
-  /* 10 */ { kind: 'when', file, line: 77, column: 10, text: 'connected', reason: 'it was lost before' },
-  /* 11 */ { kind: 'assign', file, line: 78, column: 5, text: 'connected := false', field: 'connected' },
+  /* 0 */ { kind: 'if', file, line: 50, column: 8, text: 'ofDevice or members == {}' },
+  /* 1 */ { kind: 'if', file, line: 52, column: 15, text: 'not joining' },
+  /* 2 */ { kind: 'if', file, line: 60, column: 8, text: 'config.arbiter in all and not votes' },
+  /* 3 */ { kind: 'assign', file, line: 60, column: 46, text: 'connected := true', field: 'connected' },
+  /* 4 */ { kind: 'assign', file, line: 61, column: 5, text: 'votes := config.everywhere or config.arbiter in all', field: 'votes' },
+  /* 5 */ { kind: 'assign', file, line: 64, column: 5, text: 'members := ring', field: 'members' },
+  /* 6 */ { kind: 'assign', file, line: 65, column: 5, text: 'joining := isNew', field: 'joining' },
+  /* 7 */ { kind: 'if', file, line: 66, column: 8, text: 'config.all > 0 and size(ring) == config.all' },
+  /* 8 */ { kind: 'if', file, line: 68, column: 8, text: 'isNew' },
+  /* 9 */ { kind: 'assign', file, line: 71, column: 5, text: 'joining := false', field: 'joining' },
+  /* 10 */ { kind: 'when', file, line: 76, column: 10, text: 'connected', reason: 'it was lost before' },
+  /* 11 */ { kind: 'assign', file, line: 77, column: 5, text: 'connected := false', field: 'connected' },
 ]
 
 const rulesOfDeviceClient: Rules<DeviceClientConfig, DeviceClientState> = {
@@ -282,9 +284,9 @@ const rulesOfDeviceClient: Rules<DeviceClientConfig, DeviceClientState> = {
 }
 
 /**
- * The device on a node, between the network and votequorum: the ring is those who are met but for the arbiter, and
- * votequorum is polled before it counts votes on a new ring, which corosync waits for. It has registered when the first ring comes.
- * (spec/votequorum/models/conf-device.mu:27)
+ * The quorum device's client on a node, between the network and votequorum. The ring is the partition without the arbiter. The client
+ * registers before the first ring, and polls before votequorum counts the votes of a new ring, as corosync waits for that poll.
+ * (spec/votequorum/models/conf-device.mu:26)
  */
 export const DeviceClient: Machine<DeviceClientConfig, DeviceClientState, {
   hears: Multicast | Hear | Met | Polled | NodeListChanged | LoseArbiter,
@@ -344,14 +346,14 @@ function reactOfArbiter(name: string): Reaction<ArbiterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:87 */
+/** spec/votequorum/models/conf-device.mu:86 */
 function onMetOfArbiter(x: ArbiterWork): void {
-  x.ignore('it votes for those who meet it')
+  x.ignore('the arbiter votes by being in the partition')
 }
 
-/** spec/votequorum/models/conf-device.mu:88 */
+/** spec/votequorum/models/conf-device.mu:87 */
 function onHearOfArbiter(x: ArbiterWork): void {
-  x.ignore('what nodes say to each other')
+  x.ignore('the arbiter ignores messages between nodes')
 }
 
 const settingsOfArbiter: Settings<ArbiterConfig> = {
@@ -370,14 +372,14 @@ const rulesOfArbiter: Rules<ArbiterConfig, ArbiterState> = {
 }
 
 /**
- * It stands with some of the nodes; what they hear of it they hear by that.
- * (spec/votequorum/models/conf-device.mu:86)
+ * The arbiter has no behaviour: its presence in a partition is its vote.
+ * (spec/votequorum/models/conf-device.mu:85)
  */
 export const Arbiter: Machine<ArbiterConfig, ArbiterState, { hears: Met | Hear, emits: never, messages: never }> = {
   kind: 'machine',
   name: 'Arbiter',
   module: 'votequorum/models/conf-device',
-  hash: 'eeebe8a52f4f8c9711c22087ef9f8d6d2c960a141432424ca48c592c02f03dca',
+  hash: 'c6fb6f7ed1e7cdbcae053e93693b19657c8060b5e46bc1719e5115a8ea284be7',
   config: settingsOfArbiter.fields,
   phases: [],
   state: rulesOfArbiter.state,
@@ -429,7 +431,7 @@ function reactOfTogether(name: string): Reaction<TogetherWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:176 */
+/** spec/votequorum/models/conf-device.mu:175 */
 function onAllMet(x: TogetherWork, node: NodeId): void {
   const { state } = x
   state.once = x.wrote(0, true)
@@ -442,7 +444,7 @@ const settingsOfTogether: Settings<TogetherConfig> = {
 }
 
 const sitesOfTogether: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 176, column: 23, text: 'once := true', field: 'once' },
+  /* 0 */ { kind: 'assign', file, line: 175, column: 23, text: 'once := true', field: 'once' },
 ]
 
 const rulesOfTogether: Rules<TogetherConfig, TogetherState> = {
@@ -455,8 +457,8 @@ const rulesOfTogether: Rules<TogetherConfig, TogetherState> = {
 }
 
 /**
- * Whether all nodes were ever there together: what wait_for_all is to wait for.
- * (spec/votequorum/models/conf-device.mu:172)
+ * Records whether all nodes were ever in one ring, which is the condition that wait_for_all should wait for.
+ * (spec/votequorum/models/conf-device.mu:171)
  */
 export const Together: Machine<TogetherConfig, TogetherState> = {
   kind: 'monitor',

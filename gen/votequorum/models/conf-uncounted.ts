@@ -19,8 +19,8 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /**
- * What a corosync.conf without a quorum provider comes to: corosync starts, counts no votes, and takes every partition for
- * quorate. `muster check FILE.conf` shows it with two nodes of the file.
+ * The model for a corosync.conf without a quorum provider. corosync starts, counts no votes, and treats every partition as quorate.
+ * `muster check FILE.conf` shows this with two nodes of the file.
  */
 
 const file = 'spec/votequorum/models/conf-uncounted.mu'

@@ -20,17 +20,17 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
 
 /**
- * What a corosync.conf is checked for: votequorum over an abstract membership, in which every component of the network
- * installs its view and hears all its members before anything else happens. `muster check FILE.conf` derives its
- * models from these, with the nodes, the options and the number of faults that it is given.
+ * The properties that a corosync.conf is checked against. Votequorum runs over an abstract membership, in which every partition
+ * installs its view and completes its exchange of messages in one step. `muster check FILE.conf` derives its models from these, with
+ * the given nodes, options and number of faults.
  *
- * A property is a finding where it is violated. Its comment says first what that means to an operator, then, after an
- * empty line, what prevents it; the first option named that the file gives is where the finding lies.
+ * A violated property becomes a finding. The first paragraph of its comment explains the finding to an operator, and the second gives
+ * the remedy. The finding is located at the first option named there that the file sets.
  */
 
 const file = 'spec/votequorum/models/conf.mu'
 
-/** What `corosync-quorumtool -s` says of a node. (spec/votequorum/models/conf.mu:117) */
+/** The status of a node, as `corosync-quorumtool -s` shows it. (spec/votequorum/models/conf.mu:117) */
 export type Status = Rec & {
   readonly quorate: boolean
   readonly expected: number
@@ -123,7 +123,7 @@ const rules: Rules<FormedConfig, FormedState> = {
 }
 
 /**
- * Whether anybody ever had quorum: what wait_for_all waits for at the first boot is meant.
+ * Records whether any node was ever quorate, which excludes the wait of wait_for_all at the first boot.
  * (spec/votequorum/models/conf.mu:14)
  */
 export const Formed: Machine<FormedConfig, FormedState> = {

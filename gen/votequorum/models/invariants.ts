@@ -24,15 +24,20 @@ import {
 } from '../../votequorum/votequorum.ts'
 
 /**
- * What votequorum promises under which options, by the numbers of its invariants:
+ * The invariants of votequorum, and the options under which they hold.
  *
- * VQ1 oneQuorate: at most one quorate partition. With a plain majority or wait_for_all, equal expectations everywhere, and no
- * more votes alive than are expected. VQ2 agreed: the members of a partition come to one verdict. VQ3 neverFalls: quorum falls for a
- * stated cause alone. VQ4 quiet: who waits for all is not quorate. VQ5 enough: who is quorate has the votes, a tie-breaker or
- * a master (byMaster in votequorum/models/options). VQ6 covers: no fewer votes are expected than are here. VQ7 onlyNews: between
- * the installation of a ring and its activation nobody is told anything. VQ8 onlyMembers: who is not here does not count.
- * VQ9 castOnThisRing: in votequorum/models/options. VQ10 continuous: consecutive quorate views have a member in common.
- * VQ11 decidedOnItsRing: no ring is shown with the quorum of the ring before.
+ * - VQ1 `oneQuorate`: at most one partition is quorate. This needs a plain majority or wait_for_all, equal expected votes on all
+ * nodes, and no more live votes than expected.
+ * - VQ2 `agreed`: the members of a partition agree on quorum.
+ * - VQ3 `neverFalls`: the votes needed for quorum fall only for a documented cause.
+ * - VQ4 `quiet`: a node that waits for all is not quorate.
+ * - VQ5 `enough`: a quorate node has the votes, a tie-breaker or a master (`byMaster` in votequorum/models/options).
+ * - VQ6 `covers`: the expected votes are at least the votes present.
+ * - VQ7 `onlyNews`: no change is announced between the installation of a ring and its activation.
+ * - VQ8 `onlyMembers`: only the votes of members count.
+ * - VQ9 `castOnThisRing`: a device's vote counts only on the ring that it polled on (in votequorum/models/options).
+ * - VQ10 `continuous`: consecutive quorate views share a member.
+ * - VQ11 `decidedOnItsRing`: no ring is reported with the quorum of its predecessor.
  */
 
 const file = 'spec/votequorum/models/invariants.mu'
@@ -73,14 +78,14 @@ function reactOfSteady(name: string): Reaction<SteadyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/invariants.mu:24 */
+/** spec/votequorum/models/invariants.mu:29 */
 function onQuorumChanged(x: SteadyWork, { quorum }: QuorumChanged, node: NodeId): void {
   const { state } = x
   x.assert(0, 'neverFalls', (get(state.last, node) ?? 0) <= quorum)
   state.last = x.wrote(1, put(state.last, node, quorum))
 }
 
-/** spec/votequorum/models/invariants.mu:28 */
+/** spec/votequorum/models/invariants.mu:33 */
 function onCrash(x: SteadyWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(2, dropKeys(state.last, setOf<NodeId>([node])))
@@ -93,9 +98,9 @@ const settingsOfSteady: Settings<SteadyConfig> = {
 }
 
 const sitesOfSteady: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 25, column: 24, text: 'get(last, node) ?? 0 <= quorum' },
-  /* 1 */ { kind: 'assign', file, line: 26, column: 5, text: 'last[node] := quorum', field: 'last' },
-  /* 2 */ { kind: 'assign', file, line: 28, column: 22, text: 'last := last - { node }', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 30, column: 24, text: 'get(last, node) ?? 0 <= quorum' },
+  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'last[node] := quorum', field: 'last' },
+  /* 2 */ { kind: 'assign', file, line: 33, column: 22, text: 'last := last - { node }', field: 'last' },
 ]
 
 const rulesOfSteady: Rules<SteadyConfig, SteadyState> = {
@@ -107,7 +112,7 @@ const rulesOfSteady: Rules<SteadyConfig, SteadyState> = {
   draft: (before, write) => produce<SteadyState, Open<SteadyState>>(before, write),
 }
 
-/** VQ3 (spec/votequorum/models/invariants.mu:20) */
+/** VQ3 (spec/votequorum/models/invariants.mu:25) */
 export const Steady: Machine<SteadyConfig, SteadyState> = {
   kind: 'monitor',
   name: 'Steady',
@@ -169,13 +174,13 @@ function reactOfAnnounced(name: string): Reaction<AnnouncedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/invariants.mu:37 */
+/** spec/votequorum/models/invariants.mu:42 */
 function onNodeListChanged(x: AnnouncedWork, node: NodeId): void {
   const { state } = x
   state.syncing = x.wrote(0, union(state.syncing, setOf<NodeId>([node])))
 }
 
-/** spec/votequorum/models/invariants.mu:38 */
+/** spec/votequorum/models/invariants.mu:43 */
 function onQuorumChangedOfAnnounced(x: AnnouncedWork, { quorate }: QuorumChanged, node: NodeId): void {
   const { state } = x
   x.assert(1, 'onlyNews', has(state.syncing, node) || get(state.last, node) !== quorate)
@@ -183,7 +188,7 @@ function onQuorumChangedOfAnnounced(x: AnnouncedWork, { quorate }: QuorumChanged
   state.last = x.wrote(3, put(state.last, node, quorate))
 }
 
-/** spec/votequorum/models/invariants.mu:43 */
+/** spec/votequorum/models/invariants.mu:48 */
 function onCrashOfAnnounced(x: AnnouncedWork, node: NodeId): void {
   const { state } = x
   state.syncing = x.wrote(4, without(state.syncing, setOf<NodeId>([node])))
@@ -197,12 +202,12 @@ const settingsOfAnnounced: Settings<AnnouncedConfig> = {
 }
 
 const sitesOfAnnounced: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 37, column: 32, text: 'syncing := syncing + { node }', field: 'syncing' },
-  /* 1 */ { kind: 'assert', file, line: 39, column: 22, text: 'node in syncing or get(last, node) != Some(quorate)' },
-  /* 2 */ { kind: 'assign', file, line: 40, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
-  /* 3 */ { kind: 'assign', file, line: 41, column: 5, text: 'last[node] := quorate', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 44, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
-  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 0 */ { kind: 'assign', file, line: 42, column: 32, text: 'syncing := syncing + { node }', field: 'syncing' },
+  /* 1 */ { kind: 'assert', file, line: 44, column: 22, text: 'node in syncing or get(last, node) != Some(quorate)' },
+  /* 2 */ { kind: 'assign', file, line: 45, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
+  /* 3 */ { kind: 'assign', file, line: 46, column: 5, text: 'last[node] := quorate', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 49, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
+  /* 5 */ { kind: 'assign', file, line: 50, column: 5, text: 'last := last - { node }', field: 'last' },
 ]
 
 const rulesOfAnnounced: Rules<AnnouncedConfig, AnnouncedState> = {
@@ -216,8 +221,8 @@ const rulesOfAnnounced: Rules<AnnouncedConfig, AnnouncedState> = {
 }
 
 /**
- * VQ7: one verdict when a ring is active, and between rings only what is new.
- * (spec/votequorum/models/invariants.mu:32)
+ * VQ7: a node announces its quorum state once when a ring is activated, and afterwards only when it changes.
+ * (spec/votequorum/models/invariants.mu:37)
  */
 export const Announced: Machine<AnnouncedConfig, AnnouncedState> = {
   kind: 'monitor',
@@ -275,7 +280,7 @@ function reactOfContinuity(name: string): Reaction<ContinuityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/invariants.mu:54 */
+/** spec/votequorum/models/invariants.mu:59 */
 function onQuorumChangedOfContinuity(x: ContinuityWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, quorate)) {
@@ -291,9 +296,9 @@ const settingsOfContinuity: Settings<ContinuityConfig> = {
 }
 
 const sitesOfContinuity: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 55, column: 8, text: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 56, column: 26, text: 'last == {} or last meets members' },
-  /* 2 */ { kind: 'assign', file, line: 57, column: 7, text: 'last := members', field: 'last' },
+  /* 0 */ { kind: 'if', file, line: 60, column: 8, text: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 61, column: 26, text: 'last == {} or last meets members' },
+  /* 2 */ { kind: 'assign', file, line: 62, column: 7, text: 'last := members', field: 'last' },
 ]
 
 const rulesOfContinuity: Rules<ContinuityConfig, ContinuityState> = {
@@ -305,7 +310,7 @@ const rulesOfContinuity: Rules<ContinuityConfig, ContinuityState> = {
   draft: (before, write) => produce<ContinuityState, Open<ContinuityState>>(before, write),
 }
 
-/** VQ10 (spec/votequorum/models/invariants.mu:50) */
+/** VQ10 (spec/votequorum/models/invariants.mu:55) */
 export const Continuity: Machine<ContinuityConfig, ContinuityState> = {
   kind: 'monitor',
   name: 'Continuity',

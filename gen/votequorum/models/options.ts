@@ -19,7 +19,7 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Answered, AnsweredShape, type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
 
 /**
- * Options of votequorum that change what is expected while nodes run: what each is safe for, and what it is not.
+ * The options and requests that change the expected votes at run time, with their safe uses and their expected violations.
  */
 
 const file = 'spec/votequorum/models/options.mu'
@@ -59,7 +59,7 @@ function reactOfRemembering(name: string): Reaction<RememberingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/options.mu:74 */
+/** spec/votequorum/models/options.mu:75 */
 function onQuorumChanged(x: RememberingWork, { members, quorate, expected }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, size(members) === 1 && !quorate)) {
@@ -75,9 +75,9 @@ const settingsOfRemembering: Settings<RememberingConfig> = {
 }
 
 const sitesOfRemembering: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 75, column: 8, text: 'size(members) == 1 and not quorate' },
-  /* 1 */ { kind: 'assert', file, line: 75, column: 63, text: 'get(most, node) ?? 0 <= expected' },
-  /* 2 */ { kind: 'assign', file, line: 76, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
+  /* 0 */ { kind: 'if', file, line: 76, column: 8, text: 'size(members) == 1 and not quorate' },
+  /* 1 */ { kind: 'assert', file, line: 76, column: 63, text: 'get(most, node) ?? 0 <= expected' },
+  /* 2 */ { kind: 'assign', file, line: 77, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
 ]
 
 const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
@@ -89,7 +89,10 @@ const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
   draft: (before, write) => produce<RememberingState, Open<RememberingState>>(before, write),
 }
 
-/** What a node expected once it expects after every boot. (spec/votequorum/models/options.mu:70) */
+/**
+ * After a restart, a node expects at least as many votes as it ever did.
+ * (spec/votequorum/models/options.mu:71)
+ */
 export const Remembering: Machine<RememberingConfig, RememberingState> = {
   kind: 'monitor',
   name: 'Remembering',
@@ -143,7 +146,7 @@ function reactOfRefusing(name: string): Reaction<RefusingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/options.mu:124 */
+/** spec/votequorum/models/options.mu:125 */
 function onAnswered(x: RefusingWork, { answer }: Answered, node: NodeId): void {
   x.assert(0, 'refuses', answer === 'InvalidParameter')
 }
@@ -155,7 +158,7 @@ const settingsOfRefusing: Settings<RefusingConfig> = {
 }
 
 const sitesOfRefusing: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 124, column: 49, text: 'answer is InvalidParameter' },
+  /* 0 */ { kind: 'assert', file, line: 125, column: 49, text: 'answer is InvalidParameter' },
 ]
 
 const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
@@ -165,7 +168,7 @@ const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
   draft: (before, write) => produce<RefusingState, Open<RefusingState>>(before, write),
 }
 
-/** What it asks for is refused below the votes that are here. (spec/votequorum/models/options.mu:123) */
+/** A request to expect fewer votes than are present is refused. (spec/votequorum/models/options.mu:124) */
 export const Refusing: Machine<RefusingConfig, RefusingState> = {
   kind: 'monitor',
   name: 'Refusing',

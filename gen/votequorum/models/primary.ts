@@ -19,14 +19,14 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
 
 /**
- * Primary components: the rings whose members may act, as votequorum says (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual
+ * Primary components are the rings that votequorum declares quorate (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual
  * Synchrony", 1994, properties 8.1 and 8.2).
  *
- * A majority of votes that are always the same is enough for 8.1 (no two at once), and for this much of 8.2: one primary
- * component and the next have a node in common. That this node still knows of the first (`carried`) is more, and it
- * does not hold: the node may have died in between, as votequorum keeps nothing on disk, or the ring in which the first was
- * primary broke before that node heard of it. Whoever keeps state across primary components has to ask who was there, as
- * views do (spec/groups/views.mu).
+ * A majority of a fixed set of votes gives 8.1 (no two primary components at once) and part of 8.2: consecutive primary components
+ * share a node. The stronger property that this node knows of the earlier component (`carried`) does not hold. The node may have
+ * crashed in between, and votequorum does not store its components, or the earlier ring may have ended before the node learnt that it
+ * was primary. An application that keeps state across primary components must track their members itself, as spec/groups/views.mu
+ * does.
  */
 
 const file = 'spec/votequorum/models/primary.mu'
@@ -35,7 +35,7 @@ export interface PrimaryComponentsConfig {}
 
 export interface PrimaryComponentsState {
   readonly last: SortedSet<NodeId>
-  /** Who acts, and with whom. */
+  /** The quorate nodes, each with its membership. */
   readonly acting: SortedMap<NodeId, SortedSet<NodeId>>
   readonly armed: SortedSet<Named>
 }
@@ -120,7 +120,7 @@ const rulesOfPrimaryComponents: Rules<PrimaryComponentsConfig, PrimaryComponents
 }
 
 /**
- * Of rings that are primary at some member, in the order in which their first members are told.
+ * Checks the rings that are primary at some member, in the order in which they are first reported.
  * (spec/votequorum/models/primary.mu:17)
  */
 export const PrimaryComponents: Machine<PrimaryComponentsConfig, PrimaryComponentsState> = {
@@ -228,7 +228,7 @@ const rulesOfCarried: Rules<CarriedConfig, CarriedState> = {
 }
 
 /**
- * The stronger continuity: somebody who was told of one primary component, and has not died since, is in the next.
+ * The stronger continuity: each primary component has a member that was notified of the previous one and has not crashed since.
  * (spec/votequorum/models/primary.mu:36)
  */
 export const Carried: Machine<CarriedConfig, CarriedState> = {
