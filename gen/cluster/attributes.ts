@@ -641,7 +641,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'd23574146d42c26da510342ddd2a31052bacd3361fcd44c236529848e1532bc3',
+  hash: 'b7e9871cf2534686e3d3252d2c3631833f697e629fae125c25c77f2435aadbab',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -191,7 +191,7 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.ts'
 
 /**
  * The resource controller. It does the work of pacemaker-controld: it keeps the status section of the CIB, runs the scheduler and
@@ -1890,31 +1890,31 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
   go(x)
 }
 
-/** spec/cluster/controller.mu:732 */
+/** spec/cluster/controller.mu:736 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(195, self === min(state.members, '733:18'))) return x.refuse(195)
+  if (!x.asked(195, self === min(state.members, '737:18'))) return x.refuse(195)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:739)
+ * (spec/cluster/controller.mu:743)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(196, size(state.members) !== 0 && self === min(state.members, '740:36'))) return x.refuse(196)
+  if (!x.asked(196, size(state.members) !== 0 && self === min(state.members, '744:36'))) return x.refuse(196)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:743 */
+/** spec/cluster/controller.mu:747 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller.mu:745 */
+/** spec/cluster/controller.mu:749 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1966,7 +1966,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/controller.mu:813 */
+/** spec/cluster/controller.mu:817 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(200, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1983,7 +1983,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster/controller.mu:819 */
+/** spec/cluster/controller.mu:823 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
   if (!x.asked(203, !same(written, state.attributes))) return x.refuse(203) // nothing has changed
@@ -1994,12 +1994,12 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   }
 }
 
-/** spec/cluster/controller.mu:826 */
+/** spec/cluster/controller.mu:830 */
 function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
   x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
 }
 
-/** spec/cluster/controller.mu:830 */
+/** spec/cluster/controller.mu:834 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
@@ -2007,7 +2007,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   if (!x.asked(206, state.phase === 'Acting')) return x.refuse(206)
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '835:31').unprobed,
+      valueAt(state.reports, n, '839:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -2015,8 +2015,8 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '836:9'), {
-            unprobed: without(valueAt(state.reports, n, '836:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '840:9'), {
+            unprobed: without(valueAt(state.reports, n, '840:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -2030,11 +2030,11 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
 
 /**
  * The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
- * (spec/cluster/controller.mu:902)
+ * (spec/cluster/controller.mu:906)
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, '903:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '907:13')
   state.replica = x.wrote(
     208,
     alter(state.replica, {
@@ -2043,8 +2043,8 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            present(itemAt(state.replica.cluster.cib.nodes, h, '904:45'), theirs),
-            '904:5',
+            present(itemAt(state.replica.cluster.cib.nodes, h, '908:45'), theirs),
+            '908:5',
           ),
         }),
       }),
@@ -2063,12 +2063,12 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   abortTransition(x, 'a satellite has reported its state')
 }
 
-/** The satellite's operations in flight are no longer waited for. (spec/cluster/controller.mu:913) */
+/** The satellite's operations in flight are no longer waited for. (spec/cluster/controller.mu:917) */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
   if (!x.asked(211, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(211)
-  const h = valueAt(state.replica.cluster.hosts, node, '915:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '919:13')
   state.replica = x.wrote(
     212,
     alter(state.replica, {
@@ -2077,15 +2077,15 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            absent(itemAt(state.replica.cluster.cib.nodes, h, '916:44')),
-            '916:5',
+            absent(itemAt(state.replica.cluster.cib.nodes, h, '920:44')),
+            '920:5',
           ),
         }),
       }),
     }),
   )
   for (const ids of state.index.flying.values) {
-    if (x.asked(213, hostOf(valueAt(state.steps, min(ids, '918:23'), '918:17')) === h)) {
+    if (x.asked(213, hostOf(valueAt(state.steps, min(ids, '922:23'), '922:17')) === h)) {
       finish(x, ids)
     }
   }
@@ -2093,7 +2093,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   abortTransition(x, 'a satellite was lost')
 }
 
-/** spec/cluster/controller.mu:923 */
+/** spec/cluster/controller.mu:927 */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
@@ -2106,19 +2106,19 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   )
 }
 
-/** spec/cluster/controller.mu:927 */
+/** spec/cluster/controller.mu:931 */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
   ranAt(x, node, job, ending)
   go(x)
 }
 
-/** spec/cluster/controller.mu:931 */
+/** spec/cluster/controller.mu:935 */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
   retire(x, node)
   go(x)
 }
 
-/** spec/cluster/controller.mu:935 */
+/** spec/cluster/controller.mu:939 */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
@@ -2131,16 +2131,16 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   go(x)
 }
 
-/** spec/cluster/controller.mu:950 */
+/** spec/cluster/controller.mu:954 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(221, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(221) // the request is not a shutdown
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '952:5'))
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '956:5'))
 }
 
 /**
  * The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
- * (spec/cluster/controller.mu:970)
+ * (spec/cluster/controller.mu:974)
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
@@ -2152,7 +2152,7 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** The `shutdownBarrierId` barrier has been answered, so the node can exit. (spec/cluster/controller.mu:980) */
+/** The `shutdownBarrierId` barrier has been answered, so the node can exit. (spec/cluster/controller.mu:984) */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(223, id === farewell)) return x.refuse(223) // the answer is for the runtime
   x.cancel(escalation)
@@ -2161,7 +2161,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller.mu:1235)
+ * (spec/cluster/controller.mu:1239)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
@@ -2173,7 +2173,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller.mu:1242)
+ * (spec/cluster/controller.mu:1246)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
@@ -2442,7 +2442,7 @@ function followReload(x: ControllerWork, node: NodeId, job: Job): void {
 
 /**
  * After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
- * migrations or repeated probes are complete. (spec/cluster/controller.mu:690)
+ * migrations or repeated probes are complete. (spec/cluster/controller.mu:692)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
@@ -2465,13 +2465,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller.mu:700)
+ * (spec/cluster/controller.mu:702)
  */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(45, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(46, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, '703:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '705:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     47,
@@ -2481,8 +2481,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '705:42')),
-            '705:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '707:42')),
+            '707:5',
           ),
         }),
       }),
@@ -2501,17 +2501,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller.mu:721) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller.mu:725) */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
     50,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '722:36').action === 'on' &&
+      valueAt(state.fencing, node, '726:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '724:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '728:13')
   finish(
     x,
     setOf<number>(
@@ -2530,7 +2530,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
- * transition may be missing or aborted. (spec/cluster/controller.mu:763)
+ * transition may be missing or aborted. (spec/cluster/controller.mu:767)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -2541,7 +2541,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
         ? barredOn(decided(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '768:30'), action), {
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '772:30'), action), {
     delay: 0,
     barred: unusable,
   })
@@ -2550,7 +2550,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
 
 /**
  * Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
- * The resource need not be configured any more. (spec/cluster/controller.mu:774)
+ * The resource need not be configured any more. (spec/cluster/controller.mu:778)
  */
 function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -2559,8 +2559,8 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
     setOf<string>([resource]),
     setOf<string>(
       indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '781:46').name === resource)
-      ).map(e => itemAt(cib.resources, e, '779:11').name),
+        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '785:46').name === resource)
+      ).map(e => itemAt(cib.resources, e, '783:11').name),
     ),
   )
   for (const name2 of names.items) {
@@ -2586,7 +2586,7 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
 
 /**
  * Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
- * resource could be removed or changed in between, and would never be found. (spec/cluster/controller.mu:796)
+ * resource could be removed or changed in between, and would never be found. (spec/cluster/controller.mu:800)
  */
 function eraseHistories(x: ControllerWork): void {
   const { self, state } = x
@@ -2598,18 +2598,18 @@ function eraseHistories(x: ControllerWork): void {
       h,
       EraseHistories$({
         kind: 'EraseHistories',
-        names: valueAt(state.cleanups, n, '800:39'),
-        kept: spared(known(x, h), valueAt(state.cleanups, n, '800:75'), underDeadman(cib), cib),
+        names: valueAt(state.cleanups, n, '804:39'),
+        kept: spared(known(x, h), valueAt(state.cleanups, n, '804:75'), underDeadman(cib), cib),
       }),
     )
-    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '801:34'), underDeadman(cib), cib))
+    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '805:34'), underDeadman(cib), cib))
   }
   state.cleanups = x.wrote(57, keepKeys(state.cleanups, state.unheard))
 }
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller.mu:807)
+ * (spec/cluster/controller.mu:811)
  */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2625,7 +2625,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller.mu:846)
+ * (spec/cluster/controller.mu:850)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2640,13 +2640,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(62, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '858:36'), '858:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '862:36'), '862:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '859:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '859:9',
+          updated(alter(itemAt(cib.nodes, h, '863:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '863:9',
         ),
       })
     } else if (x.asked(63, has(keysOf(state.reports), n))) {
@@ -2654,8 +2654,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '861:33'), valueAt(state.reports, n, '861:47').own),
-          '861:9',
+          present(itemAt(cib.nodes, h, '865:33'), valueAt(state.reports, n, '865:47').own),
+          '865:9',
         ),
       })
     }
@@ -2668,7 +2668,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '866:40')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '870:40')] as const
           ),
         ),
       ),
@@ -2685,7 +2685,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 
 /**
  * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
- * (spec/cluster/controller.mu:881)
+ * (spec/cluster/controller.mu:885)
  */
 function expect(x: ControllerWork, redefined: boolean): void {
   const { state } = x
@@ -2701,25 +2701,25 @@ function expect(x: ControllerWork, redefined: boolean): void {
     kind: 'Expecting',
     satellites,
     unclean: setOf<NodeId>(
-      pairs(state.remotes).filter(([h2, n2]) => !isClean(itemAt(cib.nodes, h2, '889:58'))).map(([h2, n2]) => n2),
+      pairs(state.remotes).filter(([h2, n2]) => !isClean(itemAt(cib.nodes, h2, '893:58'))).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, '891:13'),
+    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, '895:13'),
     redefined,
   }))
 }
 
-/** Sends a command to a host if it is a satellite. (spec/cluster/controller.mu:897) */
+/** Sends a command to a host if it is a satellite. (spec/cluster/controller.mu:901) */
 function direct(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(74, has(state.remotes, host))) {
-    x.emit(Directed$({ kind: 'Directed', node: valueAt(state.remotes, host, '898:46'), directive }))
+    x.emit(Directed$({ kind: 'Directed', node: valueAt(state.remotes, host, '902:46'), directive }))
   }
 }
 
 /**
  * Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
- * (spec/cluster/controller.mu:956)
+ * (spec/cluster/controller.mu:960)
  */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
@@ -2733,13 +2733,13 @@ function retire(x: ControllerWork, node: NodeId): void {
     abortTransition(x, 'a node has asked to shut down')
     if (!x.asked(76, node === self)) return // another node shuts down
     state.own = x.wrote(77, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '964:9'))
+    x.arm(escalation, delay(patience(x), '968:9'))
   }
 }
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller.mu:988)
+ * at the call, and is not stored. (spec/cluster/controller.mu:992)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -2748,14 +2748,14 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller.mu:991)
+ * (spec/cluster/controller.mu:995)
  */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     79,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '992:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '996:28') }),
     }),
   )
   advance(x)
@@ -2778,7 +2778,7 @@ function go(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller.mu:1008)
+ * Fencing in progress continues across transitions. (spec/cluster/controller.mu:1012)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
@@ -2803,7 +2803,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn = 0; x.asked(91, size(next) !== 0); turn++) {
-    round(turn, 100000, '1021:5')
+    round(turn, 100000, '1025:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2814,7 +2814,7 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
-        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '1026:30'))] as const
+        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '1030:30'))] as const
       ),
     ),
   )
@@ -2822,7 +2822,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
- * (spec/cluster/controller.mu:1030)
+ * (spec/cluster/controller.mu:1034)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2836,17 +2836,17 @@ function takeReady(x: ControllerWork): List<number> {
     93,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
-      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '1033:71').begun),
+      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '1037:71').begun),
   )) {
     return next
   }
   return ready(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller.mu:1041) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller.mu:1045) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, '1042:20').deed)
+  const h = windowOf(valueAt(state.steps, id, '1046:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(94, isFull(x, h))) {
@@ -2861,19 +2861,19 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller.mu:1048) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller.mu:1052) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, '1049:16')
-  const limit = size(valueAt(state.backlog, host, '1050:54'))
+  let rest: List<number> = valueAt(state.backlog, host, '1053:16')
+  const limit = size(valueAt(state.backlog, host, '1054:54'))
   for (let turn = 0; x.asked(96, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, '1050:5')
+    round(turn, limit, '1054:5')
     if (x.asked(
       97,
-      has(state.steps, itemAt(rest, 0, '1052:10')) &&
-        !valueAt(state.steps, itemAt(rest, 0, '1052:41'), '1052:35').begun,
+      has(state.steps, itemAt(rest, 0, '1056:10')) &&
+        !valueAt(state.steps, itemAt(rest, 0, '1056:41'), '1056:35').begun,
     )) {
-      fire(x, itemAt(rest, 0, '1052:63'))
+      fire(x, itemAt(rest, 0, '1056:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2885,20 +2885,20 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller.mu:1059) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller.mu:1063) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(99, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
-    state.index = x.wrote(100, withoutStep(state.index, id, valueAt(state.steps, id, '1062:39')))
+    state.index = x.wrote(100, withoutStep(state.index, id, valueAt(state.steps, id, '1066:39')))
     state.steps = x.wrote(101, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
-/** Fires the `unabortableSteps` steps of an aborted transition. (spec/cluster/controller.mu:1070) */
+/** Fires the `unabortableSteps` steps of an aborted transition. (spec/cluster/controller.mu:1074) */
 function windDown(x: ControllerWork): void {
   for (let turn = 0; x.asked(102, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, '1071:5')
+    round(turn, 10000, '1075:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2907,7 +2907,7 @@ function windDown(x: ControllerWork): void {
 
 /**
  * Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
- * (spec/cluster/controller.mu:1077)
+ * (spec/cluster/controller.mu:1081)
  */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
@@ -2917,7 +2917,7 @@ function compareParameters(x: ControllerWork): void {
       keysOf(state.comparing),
     ),
   )) {
-    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '1079:34'))
+    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '1083:34'))
     if (x.asked(103, size(instances) !== 0)) {
       state.comparing = x.wrote(104, put(state.comparing, n, state.replica.place))
       if (x.asked(105, n === self)) {
@@ -2929,7 +2929,7 @@ function compareParameters(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller.mu:1088)
+ * (spec/cluster/controller.mu:1092)
  */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -2941,7 +2941,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
 /**
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
- * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller.mu:1097)
+ * a ticket has been lost, and only the urgent steps are taken. (spec/cluster/controller.mu:1101)
  */
 function plan(x: ControllerWork): void {
   const { state } = x
@@ -2957,8 +2957,8 @@ function plan(x: ControllerWork): void {
       nodes: replaceAt(
         cib.nodes,
         h,
-        withReloads(itemAt(cib.nodes, h, '1104:35'), valueAt(state.reloadable, n, '1104:49')),
-        '1104:7',
+        withReloads(itemAt(cib.nodes, h, '1108:35'), valueAt(state.reloadable, n, '1108:49')),
+        '1108:7',
       ),
     })
   }
@@ -2993,7 +2993,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(125, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(126, valueAt(state.vacant, ticket, '1123:10') && !done2)) {
+    if (x.asked(126, valueAt(state.vacant, ticket, '1127:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3014,23 +3014,23 @@ function plan(x: ControllerWork): void {
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
- * `steps` until their result is delivered; all other steps finish at once. (spec/cluster/controller.mu:1154)
+ * `steps` until their result is delivered; all other steps finish at once. (spec/cluster/controller.mu:1158)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '1155:16')
+  const step = valueAt(state.steps, id, '1159:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
-        ? has(state.remotes, it.host) && !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, '1157:51'))
+        ? has(state.remotes, it.host) && !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, '1161:51'))
         : false,
   )
   if (x.asked(132, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
     if (!x.asked(133, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
-    state.steps = x.wrote(134, put(state.steps, id, alter(valueAt(state.steps, id, '1164:7'), { begun: true })))
+    state.steps = x.wrote(134, put(state.steps, id, alter(valueAt(state.steps, id, '1168:7'), { begun: true })))
     state.index = x.wrote(135, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
@@ -3052,7 +3052,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, '1177:13'), {
+              alter(valueAt(state.reports, n, '1181:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -3118,8 +3118,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '1210:50')),
-                '1210:9',
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '1214:50')),
+                '1214:9',
               ),
             }),
           }),
@@ -3142,7 +3142,7 @@ function fire(x: ControllerWork, id: number): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller.mu:1223)
+ * (spec/cluster/controller.mu:1227)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -3227,63 +3227,63 @@ function known({ state }: ControllerReading, host: number): Own {
   return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '650:36'))
 }
 
-/** The members and the online satellites. (spec/cluster/controller.mu:878) */
+/** The members and the online satellites. (spec/cluster/controller.mu:882) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
     state.members,
     setOf<NodeId>(
-      pairs(state.remotes).filter(([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, '878:77'))).map(
+      pairs(state.remotes).filter(([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, '882:77'))).map(
         ([h, n]) => n
       ),
     ),
   )
 }
 
-/** The `shutdown-escalation` property. (spec/cluster/controller.mu:948) */
+/** The `shutdown-escalation` property. (spec/cluster/controller.mu:952) */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '948:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '952:29')
 }
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller.mu:1004)
+ * (spec/cluster/controller.mu:1008)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster/controller.mu:1039 */
+/** spec/cluster/controller.mu:1043 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller.mu:1067 */
+/** spec/cluster/controller.mu:1071 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, '1068:54').begun &&
-      !valueAt(state.steps, id, '1068:86').after.items.some(other => has(state.steps, other)),
+      !valueAt(state.steps, id, '1072:54').begun &&
+      !valueAt(state.steps, id, '1072:86').after.items.some(other => has(state.steps, other)),
   )
 }
 
-/** spec/cluster/controller.mu:1138 */
+/** spec/cluster/controller.mu:1142 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '1140:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '1144:13').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '1143:44'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '1147:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller.mu:1149) */
+/** A history with the operation of step `id` recorded as pending. (spec/cluster/controller.mu:1153) */
 function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
-    ? routed(begun(before2, job), job, valueAt(state.routes, id, '1150:58'), state.replica.cluster.cib)
+    ? routed(begun(before2, job), job, valueAt(state.routes, id, '1154:58'), state.replica.cluster.cib)
     : begun(before2, job)
 }
 
@@ -3344,127 +3344,127 @@ const sites: readonly Site[] = [
   /* 36 */ { kind: 'if', file, line: 683, column: 8, text: 'job.task == "reload-agent"' },
   /* 37 */ { kind: 'assign', file, line: 683, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
   /* 38 */ { kind: 'if', file, line: 685, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
-  /* 39 */ { kind: 'if', file, line: 691, column: 8, text: 'job.task == "migrate_to"' },
-  /* 40 */ { kind: 'assign', file, line: 691, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
-  /* 41 */ { kind: 'when', file, line: 692, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 42 */ { kind: 'when', file, line: 694, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 43 */ { kind: 'if', file, line: 696, column: 8, text: 'not stale' },
-  /* 44 */ { kind: 'assign', file, line: 696, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 45 */ { kind: 'assign', file, line: 701, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 46 */ { kind: 'when', file, line: 702, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 47 */ { kind: 'assign', file, line: 705, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 48 */ { kind: 'if', file, line: 709, column: 8, text: 'alive or over == {}' },
-  /* 49 */ { kind: 'if', file, line: 714, column: 8, text: 'node == self' },
-  /* 50 */ { kind: 'when', file, line: 722, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 51 */ { kind: 'if', file, line: 729, column: 8, text: 'node == self' },
-  /* 52 */ { kind: 'assign', file, line: 729, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 53 */ { kind: 'if', file, line: 784, column: 10, text: 'self in nodes' },
-  /* 54 */ { kind: 'assign', file, line: 784, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 55 */ { kind: 'assign', file, line: 790, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 56 */ { kind: 'assign', file, line: 798, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 57 */ { kind: 'assign', file, line: 803, column: 5, text: 'cleanups := cleanups & unheard', field: 'cleanups' },
-  /* 58 */ { kind: 'when', file, line: 808, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 59 */ { kind: 'assign', file, line: 809, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 60 */ { kind: 'assign', file, line: 847, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 61 */ { kind: 'assign', file, line: 848, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 62 */ { kind: 'if', file, line: 857, column: 10, text: 'n in keys(before.hosts)' },
-  /* 63 */ { kind: 'if', file, line: 860, column: 17, text: 'n in keys(reports)' },
-  /* 64 */ { kind: 'if', file, line: 865, column: 8, text: 'given.hosts != before.hosts' },
-  /* 65 */ { kind: 'assign', file, line: 866, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 66 */ { kind: 'assign', file, line: 867, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 67 */ { kind: 'if', file, line: 869, column: 8, text: 'changed != {}' },
-  /* 68 */ { kind: 'assign', file, line: 870, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 69 */ { kind: 'assign', file, line: 871, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 70 */ { kind: 'assign', file, line: 874, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 71 */ { kind: 'when', file, line: 883, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 72 */ { kind: 'assign', file, line: 885, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 73 */ { kind: 'assign', file, line: 886, column: 5, text: 'held := true', field: 'held' },
-  /* 74 */ { kind: 'if', file, line: 898, column: 8, text: 'host in remotes' },
-  /* 75 */ { kind: 'if', file, line: 958, column: 18, text: 'node == self' },
-  /* 76 */ { kind: 'when', file, line: 962, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 77 */ { kind: 'assign', file, line: 963, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 78 */ { kind: 'assign', file, line: 988, column: 43, text: 'stale := true', field: 'stale' },
-  /* 79 */ { kind: 'assign', file, line: 992, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 80 */ { kind: 'if', file, line: 995, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 81 */ { kind: 'if', file, line: 999, column: 8, text: 'remotes != {} and idle()' },
-  /* 82 */ { kind: 'when', file, line: 1009, column: 10, text: 'not waits', reason: 'the starting cluster still waits for its nodes' },
-  /* 83 */ { kind: 'if', file, line: 1010, column: 8, text: 'stale' },
-  /* 84 */ { kind: 'when', file, line: 1011, column: 10, text: 'not held', reason: 'satellites have yet to report' },
-  /* 85 */ { kind: 'if', file, line: 1012, column: 8, text: 'stale and config.reloads and not underWay()' },
-  /* 86 */ { kind: 'if', file, line: 1013, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
-  /* 87 */ { kind: 'if', file, line: 1014, column: 8, text: 'stale' },
-  /* 88 */ { kind: 'assign', file, line: 1015, column: 7, text: 'due := {}', field: 'due' },
-  /* 89 */ { kind: 'assign', file, line: 1016, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 90 */ { kind: 'when', file, line: 1018, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 91 */ { kind: 'while', file, line: 1021, column: 11, text: 'next != []' },
-  /* 92 */ { kind: 'assign', file, line: 1032, column: 5, text: 'due := {}', field: 'due' },
-  /* 93 */ { kind: 'if', file, line: 1033, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 94 */ { kind: 'where', file, line: 1043, column: 21, text: 'isFull(h)' },
-  /* 95 */ { kind: 'assign', file, line: 1043, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 96 */ { kind: 'while', file, line: 1050, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 97 */ { kind: 'if', file, line: 1052, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 98 */ { kind: 'assign', file, line: 1055, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 99 */ { kind: 'assign', file, line: 1061, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 100 */ { kind: 'assign', file, line: 1062, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 101 */ { kind: 'assign', file, line: 1063, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 102 */ { kind: 'while', file, line: 1071, column: 11, text: 'unblockedLasting() != {}' },
-  /* 103 */ { kind: 'if', file, line: 1080, column: 10, text: 'instances != {}' },
-  /* 104 */ { kind: 'assign', file, line: 1081, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 105 */ { kind: 'if', file, line: 1082, column: 12, text: 'n == self' },
-  /* 106 */ { kind: 'when', file, line: 1089, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 107 */ { kind: 'assign', file, line: 1090, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 108 */ { kind: 'assign', file, line: 1098, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 109 */ { kind: 'if', file, line: 1099, column: 8, text: 'cleanups != {} and not partial' },
-  /* 110 */ { kind: 'assign', file, line: 1106, column: 5, text: 'stale := false', field: 'stale' },
-  /* 111 */ { kind: 'assign', file, line: 1110, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 112 */ { kind: 'if', file, line: 1111, column: 8, text: 'away != {}' },
-  /* 113 */ { kind: 'assign', file, line: 1111, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 114 */ { kind: 'if', file, line: 1112, column: 8, text: 'doubted != {}' },
-  /* 115 */ { kind: 'assign', file, line: 1112, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 116 */ { kind: 'if', file, line: 1113, column: 8, text: 'not partial' },
-  /* 117 */ { kind: 'assign', file, line: 1113, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 118 */ { kind: 'assign', file, line: 1114, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 119 */ { kind: 'assign', file, line: 1115, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 120 */ { kind: 'assign', file, line: 1116, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 121 */ { kind: 'assign', file, line: 1117, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 122 */ { kind: 'assign', file, line: 1118, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 123 */ { kind: 'assign', file, line: 1119, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 124 */ { kind: 'assign', file, line: 1120, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 125 */ { kind: 'assign', file, line: 1122, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 126 */ { kind: 'if', file, line: 1123, column: 10, text: 'vacant[ticket] and not done' },
-  /* 127 */ { kind: 'if', file, line: 1125, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 128 */ { kind: 'assign', file, line: 1125, column: 44, text: 'partial := true', field: 'partial' },
-  /* 129 */ { kind: 'assign', file, line: 1128, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 130 */ { kind: 'if', file, line: 1129, column: 12, text: 'remotes != {}' },
-  /* 131 */ { kind: 'assign', file, line: 1132, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 132 */ { kind: 'if', file, line: 1160, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 133 */ { kind: 'when', file, line: 1162, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 134 */ { kind: 'assign', file, line: 1164, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 135 */ { kind: 'assign', file, line: 1165, column: 7, text: 'withBegun(index, id, step.deed)', field: 'index' },
-  /* 136 */ { kind: 'if', file, line: 1171, column: 12, text: 'h in remotes' },
-  /* 137 */ { kind: 'if', file, line: 1174, column: 12, text: 'id in routes' },
-  /* 138 */ { kind: 'assign', file, line: 1174, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 139 */ { kind: 'if', file, line: 1176, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 140 */ { kind: 'assign', file, line: 1177, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 141 */ { kind: 'when', file, line: 1180, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 142 */ { kind: 'assign', file, line: 1181, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
-  /* 143 */ { kind: 'assign', file, line: 1182, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 144 */ { kind: 'when', file, line: 1188, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 145 */ { kind: 'assign', file, line: 1189, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 146 */ { kind: 'if', file, line: 1194, column: 12, text: 'forgiven(known(h), name) != known(h)' },
-  /* 147 */ { kind: 'assign', file, line: 1194, column: 51, text: 'partial := true', field: 'partial' },
-  /* 148 */ { kind: 'if', file, line: 1197, column: 12, text: 'Some(h) == place()' },
-  /* 149 */ { kind: 'assign', file, line: 1197, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 150 */ { kind: 'if', file, line: 1202, column: 12, text: 'Some(h) == place()' },
-  /* 151 */ { kind: 'assign', file, line: 1202, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 152 */ { kind: 'where', file, line: 1205, column: 25, text: 'exposed' },
-  /* 153 */ { kind: 'if', file, line: 1205, column: 39, text: 'Some(h) == place()' },
-  /* 154 */ { kind: 'assign', file, line: 1210, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 155 */ { kind: 'when', file, line: 1212, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 156 */ { kind: 'assign', file, line: 1213, column: 9, text: 'released := true', field: 'released' },
-  /* 157 */ { kind: 'when', file, line: 1224, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(known(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
-  /* 158 */ { kind: 'where', file, line: 1227, column: 40, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 159 */ { kind: 'assign', file, line: 1229, column: 9, text: 'partial := true', field: 'partial' },
+  /* 39 */ { kind: 'if', file, line: 693, column: 8, text: 'job.task == "migrate_to"' },
+  /* 40 */ { kind: 'assign', file, line: 693, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
+  /* 41 */ { kind: 'when', file, line: 694, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 42 */ { kind: 'when', file, line: 696, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 43 */ { kind: 'if', file, line: 698, column: 8, text: 'not stale' },
+  /* 44 */ { kind: 'assign', file, line: 698, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 45 */ { kind: 'assign', file, line: 703, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 46 */ { kind: 'when', file, line: 704, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 47 */ { kind: 'assign', file, line: 707, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 48 */ { kind: 'if', file, line: 711, column: 8, text: 'alive or over == {}' },
+  /* 49 */ { kind: 'if', file, line: 718, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'when', file, line: 726, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 51 */ { kind: 'if', file, line: 733, column: 8, text: 'node == self' },
+  /* 52 */ { kind: 'assign', file, line: 733, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 53 */ { kind: 'if', file, line: 788, column: 10, text: 'self in nodes' },
+  /* 54 */ { kind: 'assign', file, line: 788, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 55 */ { kind: 'assign', file, line: 794, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 56 */ { kind: 'assign', file, line: 802, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 57 */ { kind: 'assign', file, line: 807, column: 5, text: 'cleanups := cleanups & unheard', field: 'cleanups' },
+  /* 58 */ { kind: 'when', file, line: 812, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 59 */ { kind: 'assign', file, line: 813, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 60 */ { kind: 'assign', file, line: 851, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 61 */ { kind: 'assign', file, line: 852, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 62 */ { kind: 'if', file, line: 861, column: 10, text: 'n in keys(before.hosts)' },
+  /* 63 */ { kind: 'if', file, line: 864, column: 17, text: 'n in keys(reports)' },
+  /* 64 */ { kind: 'if', file, line: 869, column: 8, text: 'given.hosts != before.hosts' },
+  /* 65 */ { kind: 'assign', file, line: 870, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 66 */ { kind: 'assign', file, line: 871, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 67 */ { kind: 'if', file, line: 873, column: 8, text: 'changed != {}' },
+  /* 68 */ { kind: 'assign', file, line: 874, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 69 */ { kind: 'assign', file, line: 875, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 70 */ { kind: 'assign', file, line: 878, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 71 */ { kind: 'when', file, line: 887, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 72 */ { kind: 'assign', file, line: 889, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 73 */ { kind: 'assign', file, line: 890, column: 5, text: 'held := true', field: 'held' },
+  /* 74 */ { kind: 'if', file, line: 902, column: 8, text: 'host in remotes' },
+  /* 75 */ { kind: 'if', file, line: 962, column: 18, text: 'node == self' },
+  /* 76 */ { kind: 'when', file, line: 966, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 77 */ { kind: 'assign', file, line: 967, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 78 */ { kind: 'assign', file, line: 992, column: 43, text: 'stale := true', field: 'stale' },
+  /* 79 */ { kind: 'assign', file, line: 996, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 80 */ { kind: 'if', file, line: 999, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 81 */ { kind: 'if', file, line: 1003, column: 8, text: 'remotes != {} and idle()' },
+  /* 82 */ { kind: 'when', file, line: 1013, column: 10, text: 'not waits', reason: 'the starting cluster still waits for its nodes' },
+  /* 83 */ { kind: 'if', file, line: 1014, column: 8, text: 'stale' },
+  /* 84 */ { kind: 'when', file, line: 1015, column: 10, text: 'not held', reason: 'satellites have yet to report' },
+  /* 85 */ { kind: 'if', file, line: 1016, column: 8, text: 'stale and config.reloads and not underWay()' },
+  /* 86 */ { kind: 'if', file, line: 1017, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
+  /* 87 */ { kind: 'if', file, line: 1018, column: 8, text: 'stale' },
+  /* 88 */ { kind: 'assign', file, line: 1019, column: 7, text: 'due := {}', field: 'due' },
+  /* 89 */ { kind: 'assign', file, line: 1020, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 90 */ { kind: 'when', file, line: 1022, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 91 */ { kind: 'while', file, line: 1025, column: 11, text: 'next != []' },
+  /* 92 */ { kind: 'assign', file, line: 1036, column: 5, text: 'due := {}', field: 'due' },
+  /* 93 */ { kind: 'if', file, line: 1037, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 94 */ { kind: 'where', file, line: 1047, column: 21, text: 'isFull(h)' },
+  /* 95 */ { kind: 'assign', file, line: 1047, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 96 */ { kind: 'while', file, line: 1054, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 97 */ { kind: 'if', file, line: 1056, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 98 */ { kind: 'assign', file, line: 1059, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 99 */ { kind: 'assign', file, line: 1065, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 100 */ { kind: 'assign', file, line: 1066, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 101 */ { kind: 'assign', file, line: 1067, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 102 */ { kind: 'while', file, line: 1075, column: 11, text: 'unblockedLasting() != {}' },
+  /* 103 */ { kind: 'if', file, line: 1084, column: 10, text: 'instances != {}' },
+  /* 104 */ { kind: 'assign', file, line: 1085, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 105 */ { kind: 'if', file, line: 1086, column: 12, text: 'n == self' },
+  /* 106 */ { kind: 'when', file, line: 1093, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 107 */ { kind: 'assign', file, line: 1094, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 108 */ { kind: 'assign', file, line: 1102, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 109 */ { kind: 'if', file, line: 1103, column: 8, text: 'cleanups != {} and not partial' },
+  /* 110 */ { kind: 'assign', file, line: 1110, column: 5, text: 'stale := false', field: 'stale' },
+  /* 111 */ { kind: 'assign', file, line: 1114, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 112 */ { kind: 'if', file, line: 1115, column: 8, text: 'away != {}' },
+  /* 113 */ { kind: 'assign', file, line: 1115, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 114 */ { kind: 'if', file, line: 1116, column: 8, text: 'doubted != {}' },
+  /* 115 */ { kind: 'assign', file, line: 1116, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 116 */ { kind: 'if', file, line: 1117, column: 8, text: 'not partial' },
+  /* 117 */ { kind: 'assign', file, line: 1117, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 118 */ { kind: 'assign', file, line: 1118, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 119 */ { kind: 'assign', file, line: 1119, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 120 */ { kind: 'assign', file, line: 1120, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 121 */ { kind: 'assign', file, line: 1121, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 122 */ { kind: 'assign', file, line: 1122, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 123 */ { kind: 'assign', file, line: 1123, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 124 */ { kind: 'assign', file, line: 1124, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 125 */ { kind: 'assign', file, line: 1126, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 126 */ { kind: 'if', file, line: 1127, column: 10, text: 'vacant[ticket] and not done' },
+  /* 127 */ { kind: 'if', file, line: 1129, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 128 */ { kind: 'assign', file, line: 1129, column: 44, text: 'partial := true', field: 'partial' },
+  /* 129 */ { kind: 'assign', file, line: 1132, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 130 */ { kind: 'if', file, line: 1133, column: 12, text: 'remotes != {}' },
+  /* 131 */ { kind: 'assign', file, line: 1136, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 132 */ { kind: 'if', file, line: 1164, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 133 */ { kind: 'when', file, line: 1166, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 134 */ { kind: 'assign', file, line: 1168, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 135 */ { kind: 'assign', file, line: 1169, column: 7, text: 'withBegun(index, id, step.deed)', field: 'index' },
+  /* 136 */ { kind: 'if', file, line: 1175, column: 12, text: 'h in remotes' },
+  /* 137 */ { kind: 'if', file, line: 1178, column: 12, text: 'id in routes' },
+  /* 138 */ { kind: 'assign', file, line: 1178, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 139 */ { kind: 'if', file, line: 1180, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 140 */ { kind: 'assign', file, line: 1181, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 141 */ { kind: 'when', file, line: 1184, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 142 */ { kind: 'assign', file, line: 1185, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
+  /* 143 */ { kind: 'assign', file, line: 1186, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 144 */ { kind: 'when', file, line: 1192, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 145 */ { kind: 'assign', file, line: 1193, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 146 */ { kind: 'if', file, line: 1198, column: 12, text: 'forgiven(known(h), name) != known(h)' },
+  /* 147 */ { kind: 'assign', file, line: 1198, column: 51, text: 'partial := true', field: 'partial' },
+  /* 148 */ { kind: 'if', file, line: 1201, column: 12, text: 'Some(h) == place()' },
+  /* 149 */ { kind: 'assign', file, line: 1201, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 150 */ { kind: 'if', file, line: 1206, column: 12, text: 'Some(h) == place()' },
+  /* 151 */ { kind: 'assign', file, line: 1206, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 152 */ { kind: 'where', file, line: 1209, column: 25, text: 'exposed' },
+  /* 153 */ { kind: 'if', file, line: 1209, column: 39, text: 'Some(h) == place()' },
+  /* 154 */ { kind: 'assign', file, line: 1214, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 155 */ { kind: 'when', file, line: 1216, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 156 */ { kind: 'assign', file, line: 1217, column: 9, text: 'released := true', field: 'released' },
+  /* 157 */ { kind: 'when', file, line: 1228, column: 10, text: 'cancelsMonitors(job) and exists o in outcomesOf(known(host), job): o.status == -1 and o.interval > 0', reason: 'no monitor is pending' },
+  /* 158 */ { kind: 'where', file, line: 1231, column: 40, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 159 */ { kind: 'assign', file, line: 1233, column: 9, text: 'partial := true', field: 'partial' },
   /* 160 */ { kind: 'assign', file, line: 466, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 161 */ { kind: 'assign', file, line: 467, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 162 */ { kind: 'assign', file, line: 472, column: 5, text: 'members := {}', field: 'members' },
@@ -3500,39 +3500,39 @@ const sites: readonly Site[] = [
   /* 192 */ { kind: 'if', file, line: 638, column: 12, text: 'index.flying == {}' },
   /* 193 */ { kind: 'assign', file, line: 641, column: 9, text: 'waits := false', field: 'waits' },
   /* 194 */ { kind: 'assign', file, line: 642, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 195 */ { kind: 'when', file, line: 733, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 196 */ { kind: 'when', file, line: 740, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 197 */ { kind: 'where', file, line: 750, column: 33, text: 'node not in online()' },
-  /* 198 */ { kind: 'where', file, line: 751, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 199 */ { kind: 'if', file, line: 757, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 200 */ { kind: 'if', file, line: 814, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 201 */ { kind: 'assign', file, line: 815, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 202 */ { kind: 'if', file, line: 816, column: 8, text: 'phase == Acting' },
-  /* 203 */ { kind: 'when', file, line: 820, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 204 */ { kind: 'assign', file, line: 821, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 205 */ { kind: 'if', file, line: 823, column: 8, text: 'phase == Acting' },
-  /* 206 */ { kind: 'when', file, line: 832, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 207 */ { kind: 'assign', file, line: 836, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 208 */ { kind: 'assign', file, line: 904, column: 5, text: 'replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 209 */ { kind: 'assign', file, line: 907, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 210 */ { kind: 'assign', file, line: 909, column: 5, text: 'held := true', field: 'held' },
-  /* 211 */ { kind: 'when', file, line: 914, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 212 */ { kind: 'assign', file, line: 916, column: 5, text: 'replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 213 */ { kind: 'if', file, line: 918, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 214 */ { kind: 'assign', file, line: 920, column: 5, text: 'held := true', field: 'held' },
-  /* 215 */ { kind: 'assign', file, line: 924, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 216 */ { kind: 'assign', file, line: 925, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 217 */ { kind: 'when', file, line: 936, column: 10, text: 'held or without != unheard', reason: 'transitions are not suspended' },
-  /* 218 */ { kind: 'if', file, line: 937, column: 8, text: 'without != unheard' },
-  /* 219 */ { kind: 'assign', file, line: 938, column: 5, text: 'held := false', field: 'held' },
-  /* 220 */ { kind: 'assign', file, line: 939, column: 5, text: 'unheard := without', field: 'unheard' },
-  /* 221 */ { kind: 'when', file, line: 951, column: 10, text: 'order == Retire', reason: 'the request is not a shutdown' },
-  /* 222 */ { kind: 'if', file, line: 971, column: 8, text: 'phase == Acting and underWay()' },
-  /* 223 */ { kind: 'when', file, line: 981, column: 10, text: 'id == farewell', reason: 'the answer is for the runtime' },
-  /* 224 */ { kind: 'when', file, line: 1236, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 225 */ { kind: 'assign', file, line: 1237, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 226 */ { kind: 'if', file, line: 1243, column: 8, text: 'done and action != "on"' },
-  /* 227 */ { kind: 'assign', file, line: 1243, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 195 */ { kind: 'when', file, line: 737, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 196 */ { kind: 'when', file, line: 744, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 197 */ { kind: 'where', file, line: 754, column: 33, text: 'node not in online()' },
+  /* 198 */ { kind: 'where', file, line: 755, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 199 */ { kind: 'if', file, line: 761, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 200 */ { kind: 'if', file, line: 818, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 201 */ { kind: 'assign', file, line: 819, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 202 */ { kind: 'if', file, line: 820, column: 8, text: 'phase == Acting' },
+  /* 203 */ { kind: 'when', file, line: 824, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 204 */ { kind: 'assign', file, line: 825, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 205 */ { kind: 'if', file, line: 827, column: 8, text: 'phase == Acting' },
+  /* 206 */ { kind: 'when', file, line: 836, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 207 */ { kind: 'assign', file, line: 840, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 208 */ { kind: 'assign', file, line: 908, column: 5, text: 'replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 209 */ { kind: 'assign', file, line: 911, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 210 */ { kind: 'assign', file, line: 913, column: 5, text: 'held := true', field: 'held' },
+  /* 211 */ { kind: 'when', file, line: 918, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 212 */ { kind: 'assign', file, line: 920, column: 5, text: 'replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 213 */ { kind: 'if', file, line: 922, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 214 */ { kind: 'assign', file, line: 924, column: 5, text: 'held := true', field: 'held' },
+  /* 215 */ { kind: 'assign', file, line: 928, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 216 */ { kind: 'assign', file, line: 929, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 217 */ { kind: 'when', file, line: 940, column: 10, text: 'held or without != unheard', reason: 'transitions are not suspended' },
+  /* 218 */ { kind: 'if', file, line: 941, column: 8, text: 'without != unheard' },
+  /* 219 */ { kind: 'assign', file, line: 942, column: 5, text: 'held := false', field: 'held' },
+  /* 220 */ { kind: 'assign', file, line: 943, column: 5, text: 'unheard := without', field: 'unheard' },
+  /* 221 */ { kind: 'when', file, line: 955, column: 10, text: 'order == Retire', reason: 'the request is not a shutdown' },
+  /* 222 */ { kind: 'if', file, line: 975, column: 8, text: 'phase == Acting and underWay()' },
+  /* 223 */ { kind: 'when', file, line: 985, column: 10, text: 'id == farewell', reason: 'the answer is for the runtime' },
+  /* 224 */ { kind: 'when', file, line: 1240, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 225 */ { kind: 'assign', file, line: 1241, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 226 */ { kind: 'if', file, line: 1247, column: 8, text: 'done and action != "on"' },
+  /* 227 */ { kind: 'assign', file, line: 1247, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3684,7 +3684,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '17d94e0aa4e24090e77961a8508a31cfe7d2be9a188c207a311107eb9ae340e2',
+  hash: 'c83638e809ff6f06b3ba24719e1c0afa7b1fe8cac0544ac0b1bb5f767a65db46',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

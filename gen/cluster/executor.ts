@@ -436,7 +436,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '191039b8b5a8f964c7951e149c495152a4763e59d70a4b4b378d0f9269b74616',
+  hash: '5f8f6b203c0aad25ffb1afcea8ac68f35ab0fcb3907bc329878bf9c581859ad3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'f76f3efced47ed4c5b2a7ff61e338e6578f8646e48ab85c15d02aa38025b2bff',
+  hash: 'e3ce29ee069836259cb164bc462857d55db2161fae3e4af9dda8f20d83c4d0d8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '1c88ff84912a6cdda3f22a577683fe5a5466004e218ebfbc9c58c59c6664410b',
+  hash: 'd35bd8f655a3c5a27aa9462b4454979d18814c5d5f945d9e72bfebad3c51bb7f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1156,7 +1156,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '2b17e84a23a863260c787cb3a8f9d9453a96b98a3810bd0cc84778307923c969',
+  hash: 'd20e2142693434a628ab7247445d37c130e4e90788cb546eb007c6afc7e0b3fc',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

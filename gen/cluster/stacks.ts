@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'cd4276f0e5d61df5fe757bfa722293bf3cb85a87d5031ccc0bfc7edd546a248c',
+  hash: '9b7c9d9eae4d6af439d819c34915328f0213624535fec2c8a573f02736549e3a',
   config: settings.fields,
   phases: [],
   state: rules.state,

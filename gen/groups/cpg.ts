@@ -502,7 +502,7 @@ function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
   if (!x.asked(23, result === 'Ok')) return x.refuse(23) // it may not join now
   state.clients = x.wrote(24, put(state.clients, client, Client$({ group, pid, membership: 'Joining' })))
-  say(x, ProcJoin$({ kind: 'ProcJoin', group, pid }))
+  sendOrHold(x, ProcJoin$({ kind: 'ProcJoin', group, pid }))
 }
 
 /** spec/groups/cpg.mu:133 */
@@ -516,7 +516,7 @@ function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
           26,
           put(state.clients, client, alter(valueAt(state.clients, client, '136:9'), { membership: 'Leaving' })),
         )
-        say(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ByLeave' }))
+        sendOrHold(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ByLeave' }))
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'Ok' }))
         break matched
       }
@@ -544,7 +544,7 @@ function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast):
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
         if (!x.asked(28, result === 'Ok')) return x.refuse(28) // the message is too large, or the send queue is full
         state.owed = x.wrote(29, int(int(state.owed + bytes, '151:17') + overhead, '151:17'))
-        say(x, GroupMcast$({ kind: 'GroupMcast', group: mine.group, pid: mine.pid, body: body2, size: bytes }))
+        sendOrHold(x, GroupMcast$({ kind: 'GroupMcast', group: mine.group, pid: mine.pid, body: body2, size: bytes }))
         break matched
       }
     }
@@ -572,7 +572,7 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
           const place: FragmentPlace = (i === 0
             ? 'FirstFragment'
             : int(i + 1, '168:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPlace
-          say(
+          sendOrHold(
             x,
             GroupFragmentOf$({
               kind: 'GroupFragmentOf',
@@ -580,8 +580,8 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
               group: mine.group,
               pid: mine.pid,
               place,
-              body: itemAt(all, i, '169:67').body,
-              size: itemAt(all, i, '169:80').size,
+              body: itemAt(all, i, '169:74').body,
+              size: itemAt(all, i, '169:87').size,
             }),
           )
         }
@@ -602,7 +602,7 @@ function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   const mine = get(state.clients, client)
   if (mine !== null) {
     if (x.asked(34, mine.membership !== 'Leaving')) {
-      say(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ProcDown' }))
+      sendOrHold(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ProcDown' }))
     }
     state.clients = x.wrote(
       35,
@@ -611,7 +611,7 @@ function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   } else {}
 }
 
-/** spec/groups/cpg.mu:218 */
+/** spec/groups/cpg.mu:219 */
 function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   const { config, self, state } = x
   if (payload.kind === 'ProcJoin') {
@@ -630,7 +630,7 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   } else if (payload.kind === 'GroupMcast') {
     const { group: group3, pid: pid3, body: body2, size: bytes } = payload
     if (x.asked(38, peer === self)) {
-      state.owed = x.wrote(39, Math.max(0, int(int(state.owed - bytes, '227:42') - overhead, '227:42')))
+      state.owed = x.wrote(39, Math.max(0, int(int(state.owed - bytes, '228:42') - overhead, '228:42')))
     }
     deliver(x, group3, peer, pid3, List.of<string>(body2), listeners(x, group3))
   } else if (payload.kind === 'GroupFragment') {
@@ -644,14 +644,14 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/groups/cpg.mu:301 */
+/** spec/groups/cpg.mu:306 */
 function onTransitional(x: CpgWork, { members: came }: Transitional): void {
   const { config, state } = x
   if (!x.asked(40, config.enabled)) return x.refuse(40) // there are no process groups here
   state.along = x.wrote(41, intersect(state.along, came))
 }
 
-/** spec/groups/cpg.mu:306 */
+/** spec/groups/cpg.mu:311 */
 function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   if (!x.asked(42, config.enabled)) return x.refuse(42) // there are no process groups here
@@ -663,7 +663,7 @@ function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void
 
 /**
  * Multicasts the nodes that this node lost, for the others' logs, and then its own processes.
- * (spec/groups/cpg.mu:315)
+ * (spec/groups/cpg.mu:320)
  */
 function onTurn(x: CpgWork, { service }: Turn): void {
   const { config, self, state } = x
@@ -682,7 +682,7 @@ function onTurn(x: CpgWork, { service }: Turn): void {
 
 /**
  * Removes the processes of lost nodes, adds those that members listed, and removes remote ones that no member listed.
- * (spec/groups/cpg.mu:323)
+ * (spec/groups/cpg.mu:328)
  */
 function onActivate(x: CpgWork, { service }: Activate): void {
   const { config, self, state } = x
@@ -694,8 +694,8 @@ function onActivate(x: CpgWork, { service }: Activate): void {
   const added = without(only(state.listed, p2 => p2.node !== self), state.processes)
   state.processes = x.wrote(52, union(state.processes, added))
   for (const [c, one] of pairs(state.clients)) {
-    if (x.asked(53, speaksFor(x, c) && size(inGroup(added, one.group)) !== 0)) {
-      tell(
+    if (x.asked(53, isFirstOfGroup(x, c) && size(inGroup(added, one.group)) !== 0)) {
+      reportChange(
         x,
         one.group,
         emptySet<Change>(),
@@ -717,7 +717,7 @@ function onActivate(x: CpgWork, { service }: Activate): void {
   }
 }
 
-/** spec/groups/cpg.mu:342 */
+/** spec/groups/cpg.mu:351 */
 function onSyncDone(x: CpgWork): void {
   const { config, state } = x
   if (!x.asked(56, config.enabled)) return x.refuse(56) // there are no process groups here
@@ -729,7 +729,7 @@ function onSyncDone(x: CpgWork): void {
 }
 
 /** Multicasts a message, or holds it until the groups are synchronised on this ring. (spec/groups/cpg.mu:190) */
-function say(x: CpgWork, payload: Payload): void {
+function sendOrHold(x: CpgWork, payload: Payload): void {
   const { state } = x
   if (x.asked(0, state.synchronised)) {
     x.emit(Multicast$({ kind: 'Multicast', payload }))
@@ -740,9 +740,9 @@ function say(x: CpgWork, payload: Payload): void {
 
 /**
  * Reports a membership change to the local members. Local clients in `joined` become members here.
- * (spec/groups/cpg.mu:204)
+ * (spec/groups/cpg.mu:205)
  */
-function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
+function reportChange(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
   const { self, state } = x
   const here = setOf<number>(joined.items.filter(j => j.node === self).map(j => j.pid))
   const fresh2 = setOf<number>(
@@ -753,7 +753,7 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   for (const c2 of fresh2.items) {
     state.clients = x.wrote(
       2,
-      put(state.clients, c2, alter(valueAt(state.clients, c2, '207:22'), { membership: 'Joined' })),
+      put(state.clients, c2, alter(valueAt(state.clients, c2, '208:22'), { membership: 'Joined' })),
     )
   }
   const recipients = listeners(x, group)
@@ -768,16 +768,21 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   }
 }
 
-/** spec/groups/cpg.mu:240 */
+/** spec/groups/cpg.mu:241 */
 function enter(x: CpgWork, who: Process): void {
   const { config, state } = x
   if (!x.asked(5, config.enabled)) return // there are no process groups here
   if (!x.asked(6, !has(state.processes, who))) return // it is there already
   state.processes = x.wrote(7, union(state.processes, setOf<Process>([who])))
-  tell(x, who.group, emptySet<Change>(), setOf<Change>([Change$({ node: who.node, pid: who.pid, reason: 'ByJoin' })]))
+  reportChange(
+    x,
+    who.group,
+    emptySet<Change>(),
+    setOf<Change>([Change$({ node: who.node, pid: who.pid, reason: 'ByJoin' })]),
+  )
 }
 
-/** spec/groups/cpg.mu:247 */
+/** spec/groups/cpg.mu:248 */
 function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   const { self, state } = x
   const gone = setOf<number>(
@@ -792,15 +797,15 @@ function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   state.clients = x.wrote(8, dropKeys(state.clients, gone))
 }
 
-/** Removes processes, and notifies each affected group once. (spec/groups/cpg.mu:258) */
+/** Removes processes, and notifies each affected group once. (spec/groups/cpg.mu:259) */
 function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   const { state } = x
   const known = intersect(gone, state.processes)
   state.processes = x.wrote(9, without(state.processes, known))
   state.fragments = x.wrote(10, dropKeys(state.fragments, known))
   for (const [c, one] of pairs(state.clients)) {
-    if (x.asked(11, speaksFor(x, c) && size(inGroup(known, one.group)) !== 0)) {
-      tell(
+    if (x.asked(11, isFirstOfGroup(x, c) && size(inGroup(known, one.group)) !== 0)) {
+      reportChange(
         x,
         one.group,
         setOf<Change>(inGroup(known, one.group).items.map(p => Change$({ node: p.node, pid: p.pid, reason }))),
@@ -812,7 +817,7 @@ function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
 
 /**
  * Delivers a message to the local members, provided that the sender's node has a member in the group.
- * (spec/groups/cpg.mu:270)
+ * (spec/groups/cpg.mu:275)
  */
 function deliver(
   x: CpgWork,
@@ -831,12 +836,12 @@ function deliver(
 
 /**
  * Reassembles a message. A client that joined after the first fragment does not receive it.
- * (spec/groups/cpg.mu:277)
+ * (spec/groups/cpg.mu:282)
  */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
   const { self, state } = x
   if (x.asked(14, who.node === self)) {
-    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '278:42') - overhead, '278:42')))
+    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '283:42') - overhead, '283:42')))
   }
   if (!x.asked(16, has(state.processes, who))) return // the sender is not in the group
   if (x.asked(17, place === 'FirstFragment')) {
@@ -851,7 +856,7 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
     } else {
       const now = Fragments$({
         parts: append(before2.parts, body2),
-        bytes: int(before2.bytes + bytes, '286:73'),
+        bytes: int(before2.bytes + bytes, '291:73'),
         clients: before2.clients,
       })
       state.fragments = x.wrote(19, dropKeys(state.fragments, setOf<Process>([who])))
@@ -905,15 +910,15 @@ function listeners({ state }: CpgReading, group: string): SortedSet<number> {
  * Whether a client is the lowest of its group on this node. Loops use this to visit each group once.
  * (spec/groups/cpg.mu:201)
  */
-function speaksFor({ state }: CpgReading, client: number): boolean {
+function isFirstOfGroup({ state }: CpgReading, client: number): boolean {
   return client ===
     min(
       setOf<number>(
-        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '201:96').group).map(
+        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '202:64').group).map(
           ([c, one]) => c
         ),
       ),
-      '201:47',
+      '202:15',
     )
 }
 
@@ -932,27 +937,27 @@ const settings: Settings<CpgConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'if', file, line: 191, column: 8, text: 'synchronised' },
   /* 1 */ { kind: 'assign', file, line: 191, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 207, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
-  /* 3 */ { kind: 'if', file, line: 209, column: 8, text: 'recipients != {}' },
-  /* 4 */ { kind: 'if', file, line: 213, column: 8, text: 'fresh != {}' },
-  /* 5 */ { kind: 'when', file, line: 241, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 6 */ { kind: 'when', file, line: 242, column: 10, text: 'who not in processes', reason: 'it is there already' },
-  /* 7 */ { kind: 'assign', file, line: 243, column: 5, text: 'processes := processes + { who }', field: 'processes' },
-  /* 8 */ { kind: 'assign', file, line: 254, column: 5, text: 'clients := clients - gone', field: 'clients' },
-  /* 9 */ { kind: 'assign', file, line: 260, column: 5, text: 'processes := processes - known', field: 'processes' },
-  /* 10 */ { kind: 'assign', file, line: 261, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
-  /* 11 */ { kind: 'if', file, line: 263, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
-  /* 12 */ { kind: 'when', file, line: 271, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
-  /* 13 */ { kind: 'when', file, line: 272, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'the sender\'s node has no member in the group' },
-  /* 14 */ { kind: 'if', file, line: 278, column: 8, text: 'who.node == self' },
-  /* 15 */ { kind: 'assign', file, line: 278, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 16 */ { kind: 'when', file, line: 279, column: 10, text: 'who in processes', reason: 'the sender is not in the group' },
-  /* 17 */ { kind: 'if', file, line: 280, column: 8, text: 'place == FirstFragment' },
-  /* 18 */ { kind: 'assign', file, line: 281, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
-  /* 19 */ { kind: 'assign', file, line: 287, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
-  /* 20 */ { kind: 'when', file, line: 288, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
-  /* 21 */ { kind: 'if', file, line: 289, column: 14, text: 'place == LastFragment' },
-  /* 22 */ { kind: 'assign', file, line: 292, column: 13, text: 'fragments[who] := now', field: 'fragments' },
+  /* 2 */ { kind: 'assign', file, line: 208, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
+  /* 3 */ { kind: 'if', file, line: 210, column: 8, text: 'recipients != {}' },
+  /* 4 */ { kind: 'if', file, line: 214, column: 8, text: 'fresh != {}' },
+  /* 5 */ { kind: 'when', file, line: 242, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 6 */ { kind: 'when', file, line: 243, column: 10, text: 'who not in processes', reason: 'it is there already' },
+  /* 7 */ { kind: 'assign', file, line: 244, column: 5, text: 'processes := processes + { who }', field: 'processes' },
+  /* 8 */ { kind: 'assign', file, line: 255, column: 5, text: 'clients := clients - gone', field: 'clients' },
+  /* 9 */ { kind: 'assign', file, line: 261, column: 5, text: 'processes := processes - known', field: 'processes' },
+  /* 10 */ { kind: 'assign', file, line: 262, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
+  /* 11 */ { kind: 'if', file, line: 264, column: 10, text: 'isFirstOfGroup(c) and inGroup(known, one.group) != {}' },
+  /* 12 */ { kind: 'when', file, line: 276, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
+  /* 13 */ { kind: 'when', file, line: 277, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'the sender\'s node has no member in the group' },
+  /* 14 */ { kind: 'if', file, line: 283, column: 8, text: 'who.node == self' },
+  /* 15 */ { kind: 'assign', file, line: 283, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 16 */ { kind: 'when', file, line: 284, column: 10, text: 'who in processes', reason: 'the sender is not in the group' },
+  /* 17 */ { kind: 'if', file, line: 285, column: 8, text: 'place == FirstFragment' },
+  /* 18 */ { kind: 'assign', file, line: 286, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
+  /* 19 */ { kind: 'assign', file, line: 292, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
+  /* 20 */ { kind: 'when', file, line: 293, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
+  /* 21 */ { kind: 'if', file, line: 294, column: 14, text: 'place == LastFragment' },
+  /* 22 */ { kind: 'assign', file, line: 297, column: 13, text: 'fragments[who] := now', field: 'fragments' },
   /* 23 */ { kind: 'when', file, line: 114, column: 10, text: 'result == Ok', reason: 'it may not join now' },
   /* 24 */ { kind: 'assign', file, line: 115, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
   /* 25 */ { kind: 'where', file, line: 135, column: 24, text: 'mine.membership == Joined' },
@@ -966,29 +971,29 @@ const sites: readonly Site[] = [
   /* 33 */ { kind: 'when', file, line: 182, column: 10, text: 'get(clients, client) is Some(mine)', reason: 'it was in no group' },
   /* 34 */ { kind: 'if', file, line: 183, column: 8, text: 'mine.membership != Leaving' },
   /* 35 */ { kind: 'assign', file, line: 186, column: 5, text: 'clients[client].membership := Closed', field: 'clients' },
-  /* 36 */ { kind: 'when', file, line: 223, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 37 */ { kind: 'assign', file, line: 224, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
-  /* 38 */ { kind: 'if', file, line: 227, column: 12, text: 'peer == self' },
-  /* 39 */ { kind: 'assign', file, line: 227, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 40 */ { kind: 'when', file, line: 302, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 41 */ { kind: 'assign', file, line: 303, column: 5, text: 'along := along & came', field: 'along' },
-  /* 42 */ { kind: 'when', file, line: 307, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 43 */ { kind: 'assign', file, line: 308, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 44 */ { kind: 'assign', file, line: 309, column: 5, text: 'members := all', field: 'members' },
-  /* 45 */ { kind: 'assign', file, line: 310, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 46 */ { kind: 'assign', file, line: 311, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 47 */ { kind: 'when', file, line: 316, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
-  /* 48 */ { kind: 'if', file, line: 319, column: 8, text: 'own != {}' },
-  /* 49 */ { kind: 'when', file, line: 324, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
-  /* 50 */ { kind: 'assign', file, line: 326, column: 5, text: 'settled := members', field: 'settled' },
-  /* 51 */ { kind: 'assign', file, line: 327, column: 5, text: 'along := members', field: 'along' },
-  /* 52 */ { kind: 'assign', file, line: 330, column: 5, text: 'processes := processes + added', field: 'processes' },
-  /* 53 */ { kind: 'if', file, line: 332, column: 10, text: 'speaksFor(c) and inGroup(added, one.group) != {}' },
-  /* 54 */ { kind: 'assign', file, line: 337, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 55 */ { kind: 'if', file, line: 339, column: 8, text: 'all != {}' },
-  /* 56 */ { kind: 'when', file, line: 343, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 57 */ { kind: 'assign', file, line: 344, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 58 */ { kind: 'assign', file, line: 346, column: 5, text: 'held := []', field: 'held' },
+  /* 36 */ { kind: 'when', file, line: 224, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 37 */ { kind: 'assign', file, line: 225, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
+  /* 38 */ { kind: 'if', file, line: 228, column: 12, text: 'peer == self' },
+  /* 39 */ { kind: 'assign', file, line: 228, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 40 */ { kind: 'when', file, line: 307, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 41 */ { kind: 'assign', file, line: 308, column: 5, text: 'along := along & came', field: 'along' },
+  /* 42 */ { kind: 'when', file, line: 312, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 43 */ { kind: 'assign', file, line: 313, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 44 */ { kind: 'assign', file, line: 314, column: 5, text: 'members := all', field: 'members' },
+  /* 45 */ { kind: 'assign', file, line: 315, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 46 */ { kind: 'assign', file, line: 316, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 47 */ { kind: 'when', file, line: 321, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
+  /* 48 */ { kind: 'if', file, line: 324, column: 8, text: 'own != {}' },
+  /* 49 */ { kind: 'when', file, line: 329, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
+  /* 50 */ { kind: 'assign', file, line: 331, column: 5, text: 'settled := members', field: 'settled' },
+  /* 51 */ { kind: 'assign', file, line: 332, column: 5, text: 'along := members', field: 'along' },
+  /* 52 */ { kind: 'assign', file, line: 335, column: 5, text: 'processes := processes + added', field: 'processes' },
+  /* 53 */ { kind: 'if', file, line: 337, column: 10, text: 'isFirstOfGroup(c) and inGroup(added, one.group) != {}' },
+  /* 54 */ { kind: 'assign', file, line: 346, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 55 */ { kind: 'if', file, line: 348, column: 8, text: 'all != {}' },
+  /* 56 */ { kind: 'when', file, line: 352, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 57 */ { kind: 'assign', file, line: 353, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 58 */ { kind: 'assign', file, line: 355, column: 5, text: 'held := []', field: 'held' },
 ]
 
 const rules: Rules<CpgConfig, CpgState> = {
@@ -1029,7 +1034,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'groups/cpg',
-  hash: 'df43c57086542659092a717ca775d2fc3451c0f191b9f6fab51eb30cac00fd59',
+  hash: 'cdb5b273d09f7c9d908b0554d9e19bed348fbbee330165d996374576a92ff4f3',
   config: settings.fields,
   phases: [],
   state: rules.state,

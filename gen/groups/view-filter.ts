@@ -35,25 +35,63 @@ import {
   ignoring,
   takeStep,
 } from '../../src/core/reduce.ts'
-import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
+  type CameAlong,
+  CameAlongShape,
+  type Cast,
+  CastShape,
+  type Cause,
+  CauseShape,
+  type Dropped,
+  DroppedShape,
+  type Early,
+  EarlyShape,
+  type Event,
+  type Gone,
+  GoneShape,
+  type Heard,
+  HeardShape,
+  type Judged,
+  JudgedShape,
+  type LeaveGroup,
+  LeaveGroupShape,
+  type Name,
+  NameShape,
+  type Outcome,
+  type Position,
+  type Published,
+  PublishedShape,
+  type Quorum,
+  QuorumShape,
+  type Reason,
+  ReasonShape,
+  type Received,
+  ReceivedShape,
+  type Restarted,
+  RestartedShape,
+  type Returns,
+  ReturnsShape,
+  type RingInstalled,
+  RingInstalledShape,
+  type ToGroup,
+  ToGroupShape,
+  later,
+} from '../groups/view-filter-messages.ts'
+import {
   type GroupMessage,
-  GroupMessageShape,
   type Memory,
   MemoryShape,
   type Report,
   ReportShape,
   type Ring,
-  RingShape,
   type Stamp,
   StampShape,
   type Standing,
   StandingShape,
   type View,
   type ViewId,
-  ViewIdShape,
   ViewShape,
 } from '../totem/types.ts'
 
@@ -101,253 +139,6 @@ import {
 const file = 'spec/groups/view-filter.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** Why no view is installed. (spec/groups/view-filter.mu:43) */
-export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody'
-
-/** spec/groups/view-filter.mu:54 */
-export type Outcome =
-  | Rec & { readonly kind: 'Waits'; readonly reason: Reason }
-  | Rec & { readonly kind: 'Goes'; readonly view: View }
-
-/** Why a dirty process is evicted. (spec/groups/view-filter.mu:57) */
-export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
-
-/**
- * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
- * (spec/groups/view-filter.mu:66)
- */
-export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage }
-
-/** spec/groups/view-filter.mu:67 */
-export type Heard = Rec & { readonly kind: 'Heard'; readonly message: GroupMessage; readonly from: NodeId }
-
-/**
- * From the ring, in order with deliveries: the transitional configuration, and then the regular one.
- * (spec/groups/view-filter.mu:69)
- */
-export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
-
-/** spec/groups/view-filter.mu:70 */
-export type RingInstalled = Rec & {
-  readonly kind: 'RingInstalled'
-  readonly ring: Ring
-  readonly members: SortedSet<NodeId>
-}
-
-/**
- * From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
- * (spec/groups/view-filter.mu:72)
- */
-export type Quorum = Rec & { readonly kind: 'Quorum'; readonly ring: Ring; readonly quorate: boolean }
-
-/** From the process: send this to the group. (spec/groups/view-filter.mu:75) */
-export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string }
-
-/**
- * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
- * (spec/groups/view-filter.mu:77)
- */
-export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup' }
-
-/** spec/groups/view-filter.mu:78 */
-export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId }
-
-/** spec/groups/view-filter.mu:79 */
-export type Restarted = Rec & { readonly kind: 'Restarted' }
-
-/** To the service that represents the process: the process has left the group. (spec/groups/view-filter.mu:81) */
-export type Gone = Rec & { readonly kind: 'Gone' }
-
-/**
- * From the administrator or from fencing: the part that contains this node continues.
- * (spec/groups/view-filter.mu:83)
- */
-export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId }
-
-/** To the process: a message of the view that is installed. (spec/groups/view-filter.mu:86) */
-export type Received = Rec & {
-  readonly kind: 'Received'
-  readonly view: ViewId
-  readonly body: string
-  readonly from: NodeId
-}
-
-/** To the process: these messages were not sent and will not be. (spec/groups/view-filter.mu:88) */
-export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string> }
-
-/** A membership event for the process. (spec/groups/view-filter.mu:91) */
-export type Event =
-  | Rec & { readonly kind: 'Nodes'; readonly members: SortedSet<NodeId> }
-  | Rec & { readonly kind: 'QuorumIs'; readonly quorate: boolean }
-  | Rec & { readonly kind: 'Installs'; readonly view: View }
-  | Rec & { readonly kind: 'Blocks'; readonly reason: Reason }
-  | Rec & { readonly kind: 'Evicts'; readonly view: View; readonly cause: Cause }
-
-/** spec/groups/view-filter.mu:97 */
-export type Position = Rec & { readonly at: Stamp; readonly position: number }
-
-/**
- * To the process: a membership event, numbered in one order across all sources.
- * (spec/groups/view-filter.mu:99)
- */
-export type Published = Rec & { readonly kind: 'Published'; readonly position: Position; readonly event: Event }
-
-/**
- * For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
- * (spec/groups/view-filter.mu:101)
- */
-export type Judged = Rec & { readonly kind: 'Judged'; readonly at: Stamp; readonly foreign: SortedSet<NodeId> }
-
-/** A quorum result that is held until its ring is installed. (spec/groups/view-filter.mu:525) */
-export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
-
-export const ReasonShape: EnumShape = {
-  kind: 'enum',
-  name: 'Reason',
-  cases: [
-    { name: 'NoQuorum', fields: [] },
-    { name: 'SeveralDirty', fields: [] },
-    { name: 'Behind', fields: [] },
-    { name: 'Unfenced', fields: [] },
-    { name: 'Nobody', fields: [] },
-  ],
-}
-
-export const OutcomeShape: EnumShape = {
-  kind: 'enum',
-  name: 'Outcome',
-  cases: [
-    { name: 'Waits', fields: [{ name: 'reason', shape: ReasonShape }] },
-    { name: 'Goes', fields: [{ name: 'view', shape: ViewShape }] },
-  ],
-}
-
-export const CauseShape: EnumShape = {
-  kind: 'enum',
-  name: 'Cause',
-  cases: [{ name: 'WasBehind', fields: [] }, { name: 'WasNotSteady', fields: [] }, { name: 'WasNotNamed', fields: [] }],
-}
-
-export const CastShape: RecordShape = {
-  kind: 'record',
-  name: 'Cast',
-  tag: true,
-  fields: [{ name: 'message', shape: GroupMessageShape }],
-}
-
-export const HeardShape: RecordShape = {
-  kind: 'record',
-  name: 'Heard',
-  tag: true,
-  fields: [{ name: 'message', shape: GroupMessageShape }, { name: 'from', shape: { kind: 'node' } }],
-}
-
-export const CameAlongShape: RecordShape = {
-  kind: 'record',
-  name: 'CameAlong',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const RingInstalledShape: RecordShape = {
-  kind: 'record',
-  name: 'RingInstalled',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const QuorumShape: RecordShape = {
-  kind: 'record',
-  name: 'Quorum',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'quorate', shape: { kind: 'bool' } }],
-}
-
-export const ToGroupShape: RecordShape = {
-  kind: 'record',
-  name: 'ToGroup',
-  tag: true,
-  fields: [{ name: 'body', shape: { kind: 'text' } }],
-}
-
-export const LeaveGroupShape: RecordShape = { kind: 'record', name: 'LeaveGroup', tag: true, fields: [] }
-
-export const ReturnsShape: RecordShape = {
-  kind: 'record',
-  name: 'Returns',
-  tag: true,
-  fields: [{ name: 'known', shape: ViewIdShape }],
-}
-
-export const RestartedShape: RecordShape = { kind: 'record', name: 'Restarted', tag: true, fields: [] }
-
-export const GoneShape: RecordShape = { kind: 'record', name: 'Gone', tag: true, fields: [] }
-
-export const NameShape: RecordShape = {
-  kind: 'record',
-  name: 'Name',
-  tag: true,
-  fields: [{ name: 'winner', shape: { kind: 'node' } }],
-}
-
-export const ReceivedShape: RecordShape = {
-  kind: 'record',
-  name: 'Received',
-  tag: true,
-  fields: [
-    { name: 'view', shape: ViewIdShape },
-    { name: 'body', shape: { kind: 'text' } },
-    { name: 'from', shape: { kind: 'node' } },
-  ],
-}
-
-export const DroppedShape: RecordShape = {
-  kind: 'record',
-  name: 'Dropped',
-  tag: true,
-  fields: [{ name: 'bodies', shape: { kind: 'list', of: { kind: 'text' } } }],
-}
-
-export const EventShape: EnumShape = {
-  kind: 'enum',
-  name: 'Event',
-  cases: [
-    { name: 'Nodes', fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }] },
-    { name: 'QuorumIs', fields: [{ name: 'quorate', shape: { kind: 'bool' } }] },
-    { name: 'Installs', fields: [{ name: 'view', shape: ViewShape }] },
-    { name: 'Blocks', fields: [{ name: 'reason', shape: ReasonShape }] },
-    { name: 'Evicts', fields: [{ name: 'view', shape: ViewShape }, { name: 'cause', shape: CauseShape }] },
-  ],
-}
-
-export const PositionShape: RecordShape = {
-  kind: 'record',
-  name: 'Position',
-  tag: false,
-  fields: [{ name: 'at', shape: StampShape }, { name: 'position', shape: { kind: 'int' } }],
-}
-
-export const PublishedShape: RecordShape = {
-  kind: 'record',
-  name: 'Published',
-  tag: true,
-  fields: [{ name: 'position', shape: PositionShape }, { name: 'event', shape: EventShape }],
-}
-
-export const JudgedShape: RecordShape = {
-  kind: 'record',
-  name: 'Judged',
-  tag: true,
-  fields: [{ name: 'at', shape: StampShape }, { name: 'foreign', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const EarlyShape: RecordShape = {
-  kind: 'record',
-  name: 'Early',
-  tag: false,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'quorate', shape: { kind: 'bool' } }],
-}
-
 const Ring$ = maker<Ring>('rep', 'seq')
 const Stamp$ = maker<Stamp>('ring', 'round')
 const Nodes$ = maker<Event>('kind', 'members')
@@ -375,16 +166,6 @@ const Received$ = maker<Received>('kind', 'view', 'body', 'from')
 const Waits$ = maker<Outcome>('kind', 'reason')
 const Goes$ = maker<Outcome>('kind', 'view')
 const ViewId$ = maker<ViewId>('lineage', 'generation')
-
-/**
- * Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
- * (spec/groups/view-filter.mu:104)
- */
-export function later(a: ViewId, b: ViewId): boolean {
-  return a.lineage.ring.seq !== b.lineage.ring.seq
-    ? a.lineage.ring.seq > b.lineage.ring.seq
-    : a.lineage.round !== b.lineage.round ? a.lineage.round > b.lineage.round : a.generation > b.generation
-}
 
 export type ViewFilterPhase = 'Waiting' | 'Exchanging' | 'Installing' | 'Stable' | 'Blocked'
 
@@ -539,14 +320,14 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/view-filter.mu:350 */
+/** spec/groups/view-filter.mu:179 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
   if (!x.asked(48, config.enabled)) return x.refuse(48) // this node has no group with views
-  state.incarnation = x.wrote(49, int(state.incarnation + 1, '352:20'))
+  state.incarnation = x.wrote(49, int(state.incarnation + 1, '181:20'))
 }
 
-/** spec/groups/view-filter.mu:355 */
+/** spec/groups/view-filter.mu:184 */
 function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   const { config, self, state } = x
   if (!x.asked(50, config.enabled)) return x.refuse(50) // this node has no group with views
@@ -554,7 +335,7 @@ function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   state.company = x.wrote(52, intersect(state.company, union(along, setOf<NodeId>([self]))))
 }
 
-/** spec/groups/view-filter.mu:362 */
+/** spec/groups/view-filter.mu:191 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
   if (!x.asked(53, config.enabled)) return x.refuse(53) // this node has no group with views
@@ -569,7 +350,7 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
   matched: {
     if (result !== null) {
       if (x.asked(60, same(result.ring, ring))) {
-        learn(x, result.quorate)
+        recordQuorum(x, result.quorate)
         break matched
       }
     }
@@ -577,49 +358,49 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
       break matched
     }
   }
-  begin(x)
+  startExchange(x)
 }
 
-/** spec/groups/view-filter.mu:378 */
+/** spec/groups/view-filter.mu:207 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
   state.early = x.wrote(61, Early$({ ring, quorate }))
   if (!x.asked(62, same(ring, state.at.ring))) return x.refuse(62) // of another ring
   const before2 = state.verdict
-  learn(x, quorate)
+  recordQuorum(x, quorate)
   if (x.asked(63, state.verdict !== before2 && (state.phase === 'Exchanging' || state.phase === 'Blocked'))) {
     report(x)
   }
 }
 
-/** spec/groups/view-filter.mu:404 */
+/** spec/groups/view-filter.mu:233 */
 function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   const { self, state } = x
   if (!x.asked(64, takesPart(x, peer))) return x.refuse(64) // the sender is not a participant
   if (message.kind === 'State') {
     const { report: r } = message
-    hearState(x, peer, r)
+    receiveReport(x, peer, r)
   } else if (message.kind === 'Ready') {
     const { at: stamp } = message
-    hearReady(x, peer, stamp)
+    receiveReady(x, peer, stamp)
   } else if (message.kind === 'Named') {
     const { at: stamp2, winner: who } = message
-    hearName(x, stamp2, who)
+    receiveWinner(x, stamp2, who)
   } else if (message.kind === 'Enters') {
-    again(x)
+    nextRound(x)
   } else if (message.kind === 'Leaves') {
     const { incarnation: which } = message
     if (x.asked(65, peer === self && which === state.incarnation)) {
-      out(x)
+      completeLeave(x)
     }
-    again(x)
+    nextRound(x)
   } else {
     const { view: id, body: body2 } = message
-    hearApp(x, peer, id, body2)
+    receiveMessage(x, peer, id, body2)
   }
 }
 
-/** spec/groups/view-filter.mu:476 */
+/** spec/groups/view-filter.mu:305 */
 function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   const { state } = x
   if (x.asked(66, state.standing === 'Evicted' || state.standing === 'Left')) {
@@ -642,7 +423,7 @@ function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   }
 }
 
-/** spec/groups/view-filter.mu:488 */
+/** spec/groups/view-filter.mu:317 */
 function onLeaveGroup(x: ViewFilterWork): void {
   const { state } = x
   // it is not in the group
@@ -652,7 +433,7 @@ function onLeaveGroup(x: ViewFilterWork): void {
 
 /**
  * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
- * any view stored after its own. (spec/groups/view-filter.mu:495)
+ * any view stored after its own. (spec/groups/view-filter.mu:324)
  */
 function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   const { self, state } = x
@@ -691,34 +472,34 @@ function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:508 */
+/** spec/groups/view-filter.mu:337 */
 function onRestarted(x: ViewFilterWork): void {
   const { state } = x
-  state.incarnation = x.wrote(78, int(state.incarnation + 1, '509:20'))
+  state.incarnation = x.wrote(78, int(state.incarnation + 1, '338:20'))
   state.standing = x.wrote(79, 'Clean')
   state.view = x.wrote(80, null)
   state.company = x.wrote(81, emptySet<NodeId>())
   state.steady = x.wrote(82, false)
-  giveUp(x)
+  dropPending(x)
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:518 */
+/** spec/groups/view-filter.mu:347 */
 function onName(x: ViewFilterWork, { winner: who }: Name): void {
   const { state } = x
   if (!x.asked(83, state.phase === 'Blocked')) return x.refuse(83) // nothing is blocked here
   x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: state.at, winner: who }) }))
 }
 
-/** spec/groups/view-filter.mu:278 */
+/** spec/groups/view-filter.mu:107 */
 function publish(x: ViewFilterWork, event: Event): void {
   const { state } = x
-  state.position = x.wrote(0, int(state.position + 1, '279:17'))
+  state.position = x.wrote(0, int(state.position + 1, '108:17'))
   x.emit(Published$({ kind: 'Published', position: Position$({ at: state.at, position: state.position }), event }))
 }
 
-/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:284) */
-function begin(x: ViewFilterWork): void {
+/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:113) */
+function startExchange(x: ViewFilterWork): void {
   const { state } = x
   x.become(1, 'Exchanging')
   state.reports = x.wrote(2, emptyMap<NodeId, Report>())
@@ -730,7 +511,7 @@ function begin(x: ViewFilterWork): void {
 
 /**
  * Multicasts this node's report, once both the ring and its quorum result are known.
- * (spec/groups/view-filter.mu:294)
+ * (spec/groups/view-filter.mu:123)
  */
 function report(x: ViewFilterWork): void {
   const { state } = x
@@ -756,8 +537,8 @@ function report(x: ViewFilterWork): void {
   } else {}
 }
 
-/** spec/groups/view-filter.mu:299 */
-function judge(x: ViewFilterWork): void {
+/** spec/groups/view-filter.mu:128 */
+function decideExchange(x: ViewFilterWork): void {
   const { self, state } = x
   if (!x.asked(7, subset(state.members, keysOf(state.reports)))) return // some members have not reported
   const it = outcome(x)
@@ -788,8 +569,8 @@ function judge(x: ViewFilterWork): void {
   }
 }
 
-/** spec/groups/view-filter.mu:326 */
-function conclude(x: ViewFilterWork, coming: View): void {
+/** spec/groups/view-filter.mu:155 */
+function installOrEvict(x: ViewFilterWork, coming: View): void {
   const { self, state } = x
   x.become(16, 'Stable')
   if (x.asked(17, get(coming.members, self) === state.incarnation)) {
@@ -804,12 +585,12 @@ function conclude(x: ViewFilterWork, coming: View): void {
   } else if (x.asked(22, state.standing === 'Active')) {
     state.standing = x.wrote(23, 'Evicted')
     publish(x, Evicts$({ kind: 'Evicts', view: coming, cause: state.cause }))
-    giveUp(x)
+    dropPending(x)
   }
 }
 
-/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:343) */
-function giveUp(x: ViewFilterWork): void {
+/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:172) */
+function dropPending(x: ViewFilterWork): void {
   const { state } = x
   if (x.asked(24, size(state.pending) !== 0)) {
     x.emit(Dropped$({ kind: 'Dropped', bodies: state.pending }))
@@ -817,8 +598,8 @@ function giveUp(x: ViewFilterWork): void {
   state.pending = x.wrote(25, List.of<string>())
 }
 
-/** spec/groups/view-filter.mu:386 */
-function learn(x: ViewFilterWork, ringQuorate: boolean): void {
+/** spec/groups/view-filter.mu:215 */
+function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
   const quorate = ringQuorate && mostTakePart(x)
   state.verdict = x.wrote(26, quorate)
@@ -829,28 +610,28 @@ function learn(x: ViewFilterWork, ringQuorate: boolean): void {
 
 /**
  * Completes this process's leave. A process that was evicted in the meantime stays evicted.
- * (spec/groups/view-filter.mu:420)
+ * (spec/groups/view-filter.mu:249)
  */
-function out(x: ViewFilterWork): void {
+function completeLeave(x: ViewFilterWork): void {
   const { state } = x
   if (x.asked(29, state.standing !== 'Evicted')) {
     state.standing = x.wrote(30, 'Left')
-    giveUp(x)
+    dropPending(x)
   }
   x.emit(Gone$({ kind: 'Gone' }))
 }
 
-/** spec/groups/view-filter.mu:428 */
-function hearState(x: ViewFilterWork, peer: NodeId, r: Report): void {
+/** spec/groups/view-filter.mu:257 */
+function receiveReport(x: ViewFilterWork, peer: NodeId, r: Report): void {
   const { state } = x
   if (!x.asked(31, same(r.at, state.at))) return // the message belongs to another exchange
   if (!x.asked(32, state.phase === 'Exchanging' || state.phase === 'Blocked')) return // decided
   state.reports = x.wrote(33, put(state.reports, peer, r))
-  judge(x)
+  decideExchange(x)
 }
 
-/** spec/groups/view-filter.mu:435 */
-function hearReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
+/** spec/groups/view-filter.mu:264 */
+function receiveReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   const { state } = x
   if (!x.asked(34, same(stamp, state.at))) return // the message belongs to another exchange
   if (!x.asked(35, state.phase === 'Installing')) return // not asked
@@ -858,13 +639,13 @@ function hearReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   if (x.asked(37, subset(state.members, state.ready))) {
     const coming = state.next
     if (coming !== null) {
-      conclude(x, coming)
+      installOrEvict(x, coming)
     } else {}
   }
 }
 
-/** spec/groups/view-filter.mu:444 */
-function hearName(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
+/** spec/groups/view-filter.mu:273 */
+function receiveWinner(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
   const { state } = x
   if (!x.asked(38, same(stamp, state.at) && state.phase === 'Blocked')) return // no decision is pending
   // the named node has no state to continue from
@@ -876,23 +657,23 @@ function hearName(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
     ),
   )) return
   state.named = x.wrote(40, who)
-  judge(x)
+  decideExchange(x)
 }
 
 /**
  * Starts another exchange on the same ring, because a process entered or left.
- * (spec/groups/view-filter.mu:456)
+ * (spec/groups/view-filter.mu:285)
  */
-function again(x: ViewFilterWork): void {
+function nextRound(x: ViewFilterWork): void {
   const { state } = x
   if (!x.asked(41, size(state.members) !== 0)) return // there is no ring yet
-  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '458:28') }))
+  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '287:28') }))
   state.position = x.wrote(43, 0)
-  begin(x)
+  startExchange(x)
 }
 
-/** spec/groups/view-filter.mu:463 */
-function hearApp(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): void {
+/** spec/groups/view-filter.mu:292 */
+function receiveMessage(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
   if (!x.asked(44, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
   if (!x.asked(45, given(state.view, it => it === null ? false : same(it.id, id)))) return // sent in another view
@@ -902,52 +683,58 @@ function hearApp(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): vo
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer }))
 }
 
-/** spec/groups/view-filter.mu:167 */
+/** spec/groups/view-filter-decision.mu:8 */
 function active({ state }: ViewFilterReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Active').map(([n, r]) => n))
 }
 
-/** spec/groups/view-filter.mu:168 */
+/** spec/groups/view-filter-decision.mu:10 */
 function clean({ state }: ViewFilterReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Clean').map(([n, r]) => n))
 }
 
 /**
  * The part of a node: the dirty nodes with the same view and the same company.
- * (spec/groups/view-filter.mu:171)
+ * (spec/groups/view-filter-decision.mu:13)
  */
-function alike(x: ViewFilterReading, one: NodeId): SortedSet<NodeId> {
+function partOf(x: ViewFilterReading, one: NodeId): SortedSet<NodeId> {
   const { state } = x
   return only(
     active(x),
-    n => same(valueAt(state.reports, n, '172:33').view, valueAt(state.reports, one, '172:52').view) &&
-      same(valueAt(state.reports, n, '172:74').company, valueAt(state.reports, one, '172:96').company),
+    n => same(
+      valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:14:33').view,
+      valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:14:52').view,
+    ) &&
+      same(
+        valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:14:74').company,
+        valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:14:96').company,
+      ),
   )
 }
 
-/** The parts, each represented by its lowest node. (spec/groups/view-filter.mu:174) */
+/** The parts, each represented by its lowest node. (spec/groups/view-filter-decision.mu:17) */
 function parts(x: ViewFilterReading): SortedSet<NodeId> {
-  return only(active(x), n => n === min(alike(x, n), '174:60'))
+  return only(active(x), n => n === min(partOf(x, n), 'spec/groups/view-filter-decision.mu:17:60'))
 }
 
 /**
  * The dirty nodes outside this node's part. The set is empty unless this node is dirty.
- * (spec/groups/view-filter.mu:176)
+ * (spec/groups/view-filter-decision.mu:20)
  */
 function foreign(x: ViewFilterReading): SortedSet<NodeId> {
   const { self } = x
-  return has(active(x), self) ? only(active(x), n => !has(alike(x, self), n)) : emptySet<NodeId>()
+  return has(active(x), self) ? only(active(x), n => !has(partOf(x, self), n)) : emptySet<NodeId>()
 }
 
-/** The latest view that this part installed or was about to install. (spec/groups/view-filter.mu:179) */
+/** The latest view that this part installed or was about to install. (spec/groups/view-filter-decision.mu:23) */
 function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   const { state } = x
   let found: ViewId | null = idOf(x, part)
-  for (const n of alike(x, part).items) {
-    const m = valueAt(state.reports, n, '182:10').memory
+  for (const n of partOf(x, part).items) {
+    const m = valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:26:10').memory
     matched: {
       if (m !== null) {
-        if (m.included && isNews(m.view, found)) {
+        if (m.included && isLaterThan(m.view, found)) {
           found = m.view
           break matched
         }
@@ -960,49 +747,53 @@ function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   return found
 }
 
-/** spec/groups/view-filter.mu:188 */
+/** spec/groups/view-filter-decision.mu:33 */
 function idOf({ state }: ViewFilterReading, one: NodeId): ViewId | null {
-  const v = valueAt(state.reports, one, '188:39').view
+  const v = valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:33:39').view
   if (v === null) return null
   return v.id
 }
 
-/** spec/groups/view-filter.mu:192 */
-function isNews(id: ViewId, known: ViewId | null): boolean {
+/** spec/groups/view-filter-decision.mu:38 */
+function isLaterThan(id: ViewId, known: ViewId | null): boolean {
   if (known === null) return true
   return later(id, known)
 }
 
 /**
  * Whether a member remembers a later view than this part's latest, so that the group continued without the part.
- * (spec/groups/view-filter.mu:198)
+ * (spec/groups/view-filter-decision.mu:44)
  */
-function behind(x: ViewFilterReading, part: NodeId): boolean {
+function isBehind(x: ViewFilterReading, part: NodeId): boolean {
   const { state } = x
   return valuesOf(state.reports).items.some(
-    r => given(r.memory, it => it === null ? false : isNews(it.view, latest(x, part)))
+    r => given(r.memory, it => it === null ? false : isLaterThan(it.view, latest(x, part)))
   )
 }
 
-/** spec/groups/view-filter.mu:205 */
+/** spec/groups/view-filter-decision.mu:51 */
 function steadyParts(x: ViewFilterReading): SortedSet<NodeId> {
   const { state } = x
-  return only(parts(x), n => !behind(x, n) && alike(x, n).items.some(m => valueAt(state.reports, m, '205:100').steady))
+  return only(
+    parts(x),
+    n => !isBehind(x, n) &&
+      partOf(x, n).items.some(m => valueAt(state.reports, m, 'spec/groups/view-filter-decision.mu:52:75').steady),
+  )
 }
 
-/** The part that continues, if any. The size of a part never decides. (spec/groups/view-filter.mu:208) */
+/** The part that continues, if any. The size of a part never decides. (spec/groups/view-filter-decision.mu:55) */
 function winner(x: ViewFilterReading): NodeId | null {
   const { state } = x
   const n = state.named
-  if (n !== null) return has(active(x), n) ? min(alike(x, n), '209:43') : null
+  if (n !== null) return has(active(x), n) ? min(partOf(x, n), 'spec/groups/view-filter-decision.mu:56:43') : null
   return size(parts(x)) === 1
-    ? first(only(parts(x), n2 => !behind(x, n2)))
+    ? first(only(parts(x), n2 => !isBehind(x, n2)))
     : size(steadyParts(x)) === 1 ? first(steadyParts(x)) : null
 }
 
 /**
  * The absent members of the latest view that any member remembers. A node that is present without state has been reset.
- * (spec/groups/view-filter.mu:217)
+ * (spec/groups/view-filter-decision.mu:64)
  */
 function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
   let last2: Memory | null = null as Memory | null
@@ -1027,7 +818,7 @@ function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
 
 /**
  * The next generation of a lineage: one above all that any member has installed or stored.
- * (spec/groups/view-filter.mu:235)
+ * (spec/groups/view-filter-decision.mu:82)
  */
 function generation({ state }: ViewFilterReading, lineage: Stamp): number {
   let most: number = 0
@@ -1057,10 +848,10 @@ function generation({ state }: ViewFilterReading, lineage: Stamp): number {
       }
     }
   }
-  return int(most + 1, '241:12')
+  return int(most + 1, 'spec/groups/view-filter-decision.mu:88:12')
 }
 
-/** spec/groups/view-filter.mu:244 */
+/** spec/groups/view-filter-decision.mu:91 */
 function outcome(x: ViewFilterReading): Outcome {
   const { config, state } = x
   if (valuesOf(state.reports).items.some(r => !r.quorate)) {
@@ -1077,32 +868,34 @@ function outcome(x: ViewFilterReading): Outcome {
   }
   const part = winner(x)
   if (part === null) return Waits$({ kind: 'Waits', reason: size(parts(x)) === 1 ? 'Behind' : 'SeveralDirty' })
-  return goesOn(x, part)
+  return continueWith(x, part)
 }
 
 /**
  * The next view of the winning part. A named part that is behind starts a new lineage, since its next generation may be taken.
- * (spec/groups/view-filter.mu:256)
+ * (spec/groups/view-filter-decision.mu:103)
  */
-function goesOn(x: ViewFilterReading, part: NodeId): Outcome {
+function continueWith(x: ViewFilterReading, part: NodeId): Outcome {
   const { state } = x
-  const old = valueAt(state.reports, part, '256:42').view
+  const old = valueAt(state.reports, part, 'spec/groups/view-filter-decision.mu:103:48').view
   if (old === null) return Waits$({ kind: 'Waits', reason: 'Nobody' })
   return Goes$({
     kind: 'Goes',
-    view: viewOf(x, behind(x, part) ? state.at : old.id.lineage, alike(x, part), old.members),
+    view: viewOf(x, isBehind(x, part) ? state.at : old.id.lineage, partOf(x, part), old.members),
   })
 }
 
-/** spec/groups/view-filter.mu:261 */
+/** spec/groups/view-filter-decision.mu:108 */
 function whyNot(x: ViewFilterReading): Cause {
   const { self, state } = x
   return state.named !== null
     ? 'WasNotNamed'
-    : has(active(x), self) && behind(x, min(alike(x, self), '263:41')) ? 'WasBehind' : 'WasNotSteady'
+    : has(active(x), self) && isBehind(x, min(partOf(x, self), 'spec/groups/view-filter-decision.mu:110:43'))
+        ? 'WasBehind'
+        : 'WasNotSteady'
 }
 
-/** spec/groups/view-filter.mu:266 */
+/** spec/groups/view-filter-decision.mu:113 */
 function viewOf(
   x: ViewFilterReading,
   lineage: Stamp,
@@ -1125,7 +918,7 @@ function viewOf(
 
 /**
  * Any two quorums must share a node that stores views, so a majority of the participants is required too.
- * (spec/groups/view-filter.mu:395)
+ * (spec/groups/view-filter.mu:224)
  */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
@@ -1133,7 +926,7 @@ function mostTakePart({ config, state }: ViewFilterReading): boolean {
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/groups/view-filter.mu:399 */
+/** spec/groups/view-filter.mu:228 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
@@ -1162,90 +955,90 @@ const settings: Settings<ViewFilterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 279, column: 5, text: 'position := position + 1', field: 'position' },
-  /* 1 */ { kind: 'assign', file, line: 285, column: 5, text: 'become Exchanging', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 286, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 3 */ { kind: 'assign', file, line: 287, column: 5, text: 'named := None', field: 'named' },
-  /* 4 */ { kind: 'assign', file, line: 288, column: 5, text: 'next := None', field: 'next' },
-  /* 5 */ { kind: 'assign', file, line: 289, column: 5, text: 'ready := {}', field: 'ready' },
-  /* 6 */ { kind: 'when', file, line: 295, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
-  /* 7 */ { kind: 'when', file, line: 300, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
-  /* 8 */ { kind: 'if', file, line: 304, column: 12, text: 'phase != Blocked or why != reason' },
-  /* 9 */ { kind: 'assign', file, line: 305, column: 9, text: 'become Blocked', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 306, column: 9, text: 'reason := why', field: 'reason' },
-  /* 11 */ { kind: 'assign', file, line: 309, column: 9, text: 'cause := whyNot()', field: 'cause' },
-  /* 12 */ { kind: 'assign', file, line: 310, column: 9, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 311, column: 9, text: 'next := Some(coming)', field: 'next' },
-  /* 14 */ { kind: 'assign', file, line: 312, column: 9, text: 'ready := {}', field: 'ready' },
-  /* 15 */ { kind: 'assign', file, line: 313, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
-  /* 16 */ { kind: 'assign', file, line: 327, column: 5, text: 'become Stable', field: 'phase' },
-  /* 17 */ { kind: 'if', file, line: 328, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
-  /* 18 */ { kind: 'assign', file, line: 329, column: 7, text: 'view := Some(coming)', field: 'view' },
-  /* 19 */ { kind: 'assign', file, line: 330, column: 7, text: 'standing := Active', field: 'standing' },
-  /* 20 */ { kind: 'assign', file, line: 331, column: 7, text: 'company := members', field: 'company' },
-  /* 21 */ { kind: 'assign', file, line: 332, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
-  /* 22 */ { kind: 'if', file, line: 335, column: 15, text: 'standing == Active' },
-  /* 23 */ { kind: 'assign', file, line: 336, column: 7, text: 'standing := Evicted', field: 'standing' },
-  /* 24 */ { kind: 'if', file, line: 344, column: 8, text: 'pending != []' },
-  /* 25 */ { kind: 'assign', file, line: 345, column: 5, text: 'pending := []', field: 'pending' },
-  /* 26 */ { kind: 'assign', file, line: 388, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
-  /* 27 */ { kind: 'assign', file, line: 389, column: 5, text: 'early := None', field: 'early' },
-  /* 28 */ { kind: 'assign', file, line: 390, column: 5, text: 'steady := steady and quorate', field: 'steady' },
-  /* 29 */ { kind: 'if', file, line: 421, column: 8, text: 'standing != Evicted' },
-  /* 30 */ { kind: 'assign', file, line: 422, column: 7, text: 'standing := Left', field: 'standing' },
-  /* 31 */ { kind: 'when', file, line: 429, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
-  /* 32 */ { kind: 'when', file, line: 430, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
-  /* 33 */ { kind: 'assign', file, line: 431, column: 5, text: 'reports[peer] := r', field: 'reports' },
-  /* 34 */ { kind: 'when', file, line: 436, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
-  /* 35 */ { kind: 'when', file, line: 437, column: 10, text: 'phase == Installing', reason: 'not asked' },
-  /* 36 */ { kind: 'assign', file, line: 438, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
-  /* 37 */ { kind: 'if', file, line: 439, column: 8, text: 'members subset ready' },
-  /* 38 */ { kind: 'when', file, line: 445, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
-  /* 39 */ { kind: 'when', file, line: 446, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
-  /* 40 */ { kind: 'assign', file, line: 451, column: 5, text: 'named := Some(who)', field: 'named' },
-  /* 41 */ { kind: 'when', file, line: 457, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 42 */ { kind: 'assign', file, line: 458, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
-  /* 43 */ { kind: 'assign', file, line: 459, column: 5, text: 'position := 0', field: 'position' },
-  /* 44 */ { kind: 'when', file, line: 464, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
-  /* 45 */ { kind: 'when', file, line: 465, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
-  /* 46 */ { kind: 'if', file, line: 470, column: 8, text: 'peer == self' },
-  /* 47 */ { kind: 'assign', file, line: 470, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 351, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 49 */ { kind: 'assign', file, line: 352, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 50 */ { kind: 'when', file, line: 356, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 51 */ { kind: 'assign', file, line: 357, column: 5, text: 'closing := true', field: 'closing' },
-  /* 52 */ { kind: 'assign', file, line: 359, column: 5, text: 'company := company & (along + { self })', field: 'company' },
-  /* 53 */ { kind: 'when', file, line: 363, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 54 */ { kind: 'assign', file, line: 364, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
-  /* 55 */ { kind: 'assign', file, line: 365, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 56 */ { kind: 'assign', file, line: 366, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
-  /* 57 */ { kind: 'assign', file, line: 367, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
-  /* 58 */ { kind: 'assign', file, line: 371, column: 5, text: 'closing := false', field: 'closing' },
-  /* 59 */ { kind: 'assign', file, line: 372, column: 5, text: 'position := 0', field: 'position' },
-  /* 60 */ { kind: 'where', file, line: 374, column: 34, text: 'result.ring == ring' },
-  /* 61 */ { kind: 'assign', file, line: 379, column: 5, text: 'early := Some(Early(ring: ring, quorate: quorate))', field: 'early' },
-  /* 62 */ { kind: 'when', file, line: 380, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
-  /* 63 */ { kind: 'if', file, line: 383, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
-  /* 64 */ { kind: 'when', file, line: 405, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
-  /* 65 */ { kind: 'if', file, line: 412, column: 12, text: 'peer == self and which == incarnation' },
-  /* 66 */ { kind: 'if', file, line: 477, column: 8, text: 'standing == Evicted or standing == Left' },
-  /* 67 */ { kind: 'assign', file, line: 480, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
-  /* 68 */ { kind: 'where', file, line: 482, column: 23, text: 'phase == Stable and not closing' },
-  /* 69 */ { kind: 'when', file, line: 489, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
-  /* 70 */ { kind: 'when', file, line: 496, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
-  /* 71 */ { kind: 'assign', file, line: 497, column: 5, text: 'standing := Active', field: 'standing' },
-  /* 72 */ { kind: 'where', file, line: 499, column: 21, text: 'v.id == id' },
-  /* 73 */ { kind: 'assign', file, line: 500, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
-  /* 74 */ { kind: 'where', file, line: 502, column: 30, text: 'later(m.view, id)' },
-  /* 75 */ { kind: 'assign', file, line: 502, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
-  /* 76 */ { kind: 'assign', file, line: 503, column: 5, text: 'company := { self }', field: 'company' },
-  /* 77 */ { kind: 'assign', file, line: 504, column: 5, text: 'steady := false', field: 'steady' },
-  /* 78 */ { kind: 'assign', file, line: 509, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 79 */ { kind: 'assign', file, line: 510, column: 5, text: 'standing := Clean', field: 'standing' },
-  /* 80 */ { kind: 'assign', file, line: 511, column: 5, text: 'view := None', field: 'view' },
-  /* 81 */ { kind: 'assign', file, line: 512, column: 5, text: 'company := {}', field: 'company' },
-  /* 82 */ { kind: 'assign', file, line: 513, column: 5, text: 'steady := false', field: 'steady' },
-  /* 83 */ { kind: 'when', file, line: 519, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
+  /* 0 */ { kind: 'assign', file, line: 108, column: 5, text: 'position := position + 1', field: 'position' },
+  /* 1 */ { kind: 'assign', file, line: 114, column: 5, text: 'become Exchanging', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 115, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 3 */ { kind: 'assign', file, line: 116, column: 5, text: 'named := None', field: 'named' },
+  /* 4 */ { kind: 'assign', file, line: 117, column: 5, text: 'next := None', field: 'next' },
+  /* 5 */ { kind: 'assign', file, line: 118, column: 5, text: 'ready := {}', field: 'ready' },
+  /* 6 */ { kind: 'when', file, line: 124, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 7 */ { kind: 'when', file, line: 129, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
+  /* 8 */ { kind: 'if', file, line: 133, column: 12, text: 'phase != Blocked or why != reason' },
+  /* 9 */ { kind: 'assign', file, line: 134, column: 9, text: 'become Blocked', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 135, column: 9, text: 'reason := why', field: 'reason' },
+  /* 11 */ { kind: 'assign', file, line: 138, column: 9, text: 'cause := whyNot()', field: 'cause' },
+  /* 12 */ { kind: 'assign', file, line: 139, column: 9, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 140, column: 9, text: 'next := Some(coming)', field: 'next' },
+  /* 14 */ { kind: 'assign', file, line: 141, column: 9, text: 'ready := {}', field: 'ready' },
+  /* 15 */ { kind: 'assign', file, line: 142, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
+  /* 16 */ { kind: 'assign', file, line: 156, column: 5, text: 'become Stable', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 157, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
+  /* 18 */ { kind: 'assign', file, line: 158, column: 7, text: 'view := Some(coming)', field: 'view' },
+  /* 19 */ { kind: 'assign', file, line: 159, column: 7, text: 'standing := Active', field: 'standing' },
+  /* 20 */ { kind: 'assign', file, line: 160, column: 7, text: 'company := members', field: 'company' },
+  /* 21 */ { kind: 'assign', file, line: 161, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
+  /* 22 */ { kind: 'if', file, line: 164, column: 15, text: 'standing == Active' },
+  /* 23 */ { kind: 'assign', file, line: 165, column: 7, text: 'standing := Evicted', field: 'standing' },
+  /* 24 */ { kind: 'if', file, line: 173, column: 8, text: 'pending != []' },
+  /* 25 */ { kind: 'assign', file, line: 174, column: 5, text: 'pending := []', field: 'pending' },
+  /* 26 */ { kind: 'assign', file, line: 217, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
+  /* 27 */ { kind: 'assign', file, line: 218, column: 5, text: 'early := None', field: 'early' },
+  /* 28 */ { kind: 'assign', file, line: 219, column: 5, text: 'steady := steady and quorate', field: 'steady' },
+  /* 29 */ { kind: 'if', file, line: 250, column: 8, text: 'standing != Evicted' },
+  /* 30 */ { kind: 'assign', file, line: 251, column: 7, text: 'standing := Left', field: 'standing' },
+  /* 31 */ { kind: 'when', file, line: 258, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
+  /* 32 */ { kind: 'when', file, line: 259, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
+  /* 33 */ { kind: 'assign', file, line: 260, column: 5, text: 'reports[peer] := r', field: 'reports' },
+  /* 34 */ { kind: 'when', file, line: 265, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
+  /* 35 */ { kind: 'when', file, line: 266, column: 10, text: 'phase == Installing', reason: 'not asked' },
+  /* 36 */ { kind: 'assign', file, line: 267, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
+  /* 37 */ { kind: 'if', file, line: 268, column: 8, text: 'members subset ready' },
+  /* 38 */ { kind: 'when', file, line: 274, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
+  /* 39 */ { kind: 'when', file, line: 275, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
+  /* 40 */ { kind: 'assign', file, line: 280, column: 5, text: 'named := Some(who)', field: 'named' },
+  /* 41 */ { kind: 'when', file, line: 286, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 42 */ { kind: 'assign', file, line: 287, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
+  /* 43 */ { kind: 'assign', file, line: 288, column: 5, text: 'position := 0', field: 'position' },
+  /* 44 */ { kind: 'when', file, line: 293, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
+  /* 45 */ { kind: 'when', file, line: 294, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
+  /* 46 */ { kind: 'if', file, line: 299, column: 8, text: 'peer == self' },
+  /* 47 */ { kind: 'assign', file, line: 299, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
+  /* 48 */ { kind: 'when', file, line: 180, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 49 */ { kind: 'assign', file, line: 181, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 50 */ { kind: 'when', file, line: 185, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 51 */ { kind: 'assign', file, line: 186, column: 5, text: 'closing := true', field: 'closing' },
+  /* 52 */ { kind: 'assign', file, line: 188, column: 5, text: 'company := company & (along + { self })', field: 'company' },
+  /* 53 */ { kind: 'when', file, line: 192, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 54 */ { kind: 'assign', file, line: 193, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
+  /* 55 */ { kind: 'assign', file, line: 194, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 56 */ { kind: 'assign', file, line: 195, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
+  /* 57 */ { kind: 'assign', file, line: 196, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
+  /* 58 */ { kind: 'assign', file, line: 200, column: 5, text: 'closing := false', field: 'closing' },
+  /* 59 */ { kind: 'assign', file, line: 201, column: 5, text: 'position := 0', field: 'position' },
+  /* 60 */ { kind: 'where', file, line: 203, column: 34, text: 'result.ring == ring' },
+  /* 61 */ { kind: 'assign', file, line: 208, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
+  /* 62 */ { kind: 'when', file, line: 209, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
+  /* 63 */ { kind: 'if', file, line: 212, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
+  /* 64 */ { kind: 'when', file, line: 234, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 65 */ { kind: 'if', file, line: 241, column: 12, text: 'peer == self and which == incarnation' },
+  /* 66 */ { kind: 'if', file, line: 306, column: 8, text: 'standing == Evicted or standing == Left' },
+  /* 67 */ { kind: 'assign', file, line: 309, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
+  /* 68 */ { kind: 'where', file, line: 311, column: 23, text: 'phase == Stable and not closing' },
+  /* 69 */ { kind: 'when', file, line: 318, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
+  /* 70 */ { kind: 'when', file, line: 325, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
+  /* 71 */ { kind: 'assign', file, line: 326, column: 5, text: 'standing := Active', field: 'standing' },
+  /* 72 */ { kind: 'where', file, line: 328, column: 21, text: 'v.id == id' },
+  /* 73 */ { kind: 'assign', file, line: 329, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
+  /* 74 */ { kind: 'where', file, line: 331, column: 30, text: 'later(m.view, id)' },
+  /* 75 */ { kind: 'assign', file, line: 331, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
+  /* 76 */ { kind: 'assign', file, line: 332, column: 5, text: 'company := { self }', field: 'company' },
+  /* 77 */ { kind: 'assign', file, line: 333, column: 5, text: 'steady := false', field: 'steady' },
+  /* 78 */ { kind: 'assign', file, line: 338, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 79 */ { kind: 'assign', file, line: 339, column: 5, text: 'standing := Clean', field: 'standing' },
+  /* 80 */ { kind: 'assign', file, line: 340, column: 5, text: 'view := None', field: 'view' },
+  /* 81 */ { kind: 'assign', file, line: 341, column: 5, text: 'company := {}', field: 'company' },
+  /* 82 */ { kind: 'assign', file, line: 342, column: 5, text: 'steady := false', field: 'steady' },
+  /* 83 */ { kind: 'when', file, line: 348, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {
@@ -1285,7 +1078,7 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
   draft: (before, write) => produce<ViewFilterState, Open<ViewFilterState>>(before, write),
 }
 
-/** spec/groups/view-filter.mu:109 */
+/** spec/groups/view-filter.mu:45 */
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   hears: CameAlong | RingInstalled | Quorum | Heard | ToGroup | LeaveGroup | Returns | Restarted | Name,
   emits: Published | Cast | Judged | Dropped | Gone | Received,
@@ -1294,7 +1087,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: '12213c73819a123c29d6c530e9ec35711e322f361135760c177f26dfb1513cce',
+  hash: '53e47c1f5d33c59e59a76d45cea12aea5fcf04671b9862072c1dce932691abc5',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

@@ -49,7 +49,7 @@ import {
   RingInstalledShape,
   type ToGroup,
   ToGroupShape,
-} from '../groups/view-filter.ts'
+} from '../groups/view-filter-messages.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -69,7 +69,7 @@ import {
   type ViewId,
   ViewIdShape,
 } from '../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.ts'
 
 /**
  * The service for a group with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
@@ -391,7 +391,7 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
     if (one !== null) {
       if (x.asked(6, one.client === client && one.presence !== 'Going')) {
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result: 'Ok' }))
-        go(x, one)
+        beginLeave(x, one)
         break matched
       }
     }
@@ -410,7 +410,7 @@ function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   if (one !== null) {
     // its process is not in the group
     if (!x.asked(8, one.client === client && one.presence !== 'Going')) return x.refuse(8)
-    go(x, one)
+    beginLeave(x, one)
   } else {}
 }
 
@@ -564,7 +564,7 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
  * An evicted process leaves without a message, because the other nodes have already excluded it.
  * (spec/groups/views.mu:120)
  */
-function go(x: ViewsWork, one: Process): void {
+function beginLeave(x: ViewsWork, one: Process): void {
   const { state } = x
   if (x.asked(0, one.presence === 'Outcast')) {
     state.ours = x.wrote(1, null)
@@ -597,7 +597,7 @@ function admission(x: ViewsReading, client: number, group: string, known: ViewId
   }
   {
     if (known === null) return 'Ok'
-    return claim(x, known)
+    return checkRejoin(x, known)
   }
 }
 
@@ -605,7 +605,7 @@ function admission(x: ViewsReading, client: number, group: string, known: ViewId
  * Checks a join with state. After an eviction only a clean process may join, and the view cannot belong to a future ring.
  * (spec/groups/views.mu:100)
  */
-function claim({ state }: ViewsReading, view: ViewId): ViewResult {
+function checkRejoin({ state }: ViewsReading, view: ViewId): ViewResult {
   const now = state.ring
   if (now === null) return 'TryAgain'
   return state.evicted ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
@@ -723,7 +723,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'groups/views',
-  hash: '961ca69207975d9429ed65313ceac35edac78d046f61ccda83c0a4606be13826',
+  hash: '696f8fae1f271bf78eb04b9b47db20ffa9ab94feedc0bd6c76bb2415fd9e51b7',
   config: settings.fields,
   phases: [],
   state: rules.state,

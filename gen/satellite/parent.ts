@@ -169,7 +169,7 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.ts'
 
 /**
  * The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
@@ -768,7 +768,7 @@ function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): v
       }),
     )
     if (x.asked(190, complete)) {
-      settle(x, valueAt(state.reports, from2, '313:30'), state.incoming)
+      settle(x, valueAt(state.reports, from2, '314:30'), state.incoming)
     }
   } else if (content.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = content
@@ -786,7 +786,7 @@ function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): v
 
 /**
  * Quorum has not returned in time, so the processes of all satellites leave the local groups.
- * (spec/satellite/parent.mu:457)
+ * (spec/satellite/parent.mu:459)
  */
 function onGrace(x: ParentWork): void {
   const { state } = x
@@ -802,12 +802,12 @@ function onGrace(x: ParentWork): void {
 
 /**
  * Without quorum, only the messages that can restart the state exchange are applied.
- * (spec/satellite/parent.mu:465)
+ * (spec/satellite/parent.mu:467)
  */
 function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(193, !uneven(x))) return x.refuse(193) // the message belongs to an earlier ring
-  state.index = x.wrote(194, int(state.index + 1, '467:14'))
+  state.index = x.wrote(194, int(state.index + 1, '469:14'))
   if (content.kind === 'HasQuorum') {
     const { quorate: now } = content
     hearQuorum(x, from2, now)
@@ -826,12 +826,12 @@ function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void
 
 /**
  * The replicated state machine: every parent applies each message at the same sequence number.
- * (spec/satellite/parent.mu:497)
+ * (spec/satellite/parent.mu:499)
  */
 function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { self, state } = x
   if (!x.asked(196, !uneven(x))) return x.refuse(196) // the message belongs to an earlier ring
-  state.index = x.wrote(197, int(state.index + 1, '499:14'))
+  state.index = x.wrote(197, int(state.index + 1, '501:14'))
   state.at = x.wrote(198, here(x))
   matched: {
     if (content.kind === 'Says') {
@@ -864,8 +864,8 @@ function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): vo
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '507:9'), {
-              tried: union(valueAt(state.known, s4, '507:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '514:9'), {
+              tried: union(valueAt(state.known, s4, '514:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -880,7 +880,7 @@ function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): vo
         free(x, s5)
         state.known = x.wrote(
           204,
-          put(state.known, s5, alter(valueAt(state.known, s5, '513:21'), { tried: state.members, gone: true })),
+          put(state.known, s5, alter(valueAt(state.known, s5, '520:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -953,7 +953,7 @@ function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): vo
   }
 }
 
-/** spec/satellite/parent.mu:583 */
+/** spec/satellite/parent.mu:590 */
 function onStalled(x: ParentWork): void {
   const { state } = x
   state.pending = x.wrote(210, emptySet<NodeId>())
@@ -963,7 +963,7 @@ function onStalled(x: ParentWork): void {
 /**
  * Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
  * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
- * (spec/satellite/parent.mu:699)
+ * (spec/satellite/parent.mu:706)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -976,8 +976,8 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '702:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '702:39'),
-      '702:27',
+      int(4 * state.found, '709:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '709:39'),
+      '709:27',
     ),
   )
   state.found = x.wrote(211, 0)
@@ -988,25 +988,25 @@ function onAgain(x: ParentWork): void {
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(214, size(ahead) > most ? itemAt(ahead, int(most - 1, '708:53'), '708:47') : null)
+  state.cursor = x.wrote(214, size(ahead) > most ? itemAt(ahead, int(most - 1, '715:53'), '715:47') : null)
   if (x.asked(215, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(216, mod(int(state.sweep + 1, '709:69'), 4, '709:68'))
+    state.sweep = x.wrote(216, mod(int(state.sweep + 1, '716:69'), 4, '716:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:722 */
+/** spec/satellite/parent.mu:730 */
 function onSatellitesReloadedInActing(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:726 */
+/** spec/satellite/parent.mu:734 */
 function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
 }
 
-/** spec/satellite/parent.mu:727 */
+/** spec/satellite/parent.mu:735 */
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   reread(x, satellites)
@@ -1015,14 +1015,14 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
   }
 }
 
-/** spec/satellite/parent.mu:773 */
+/** spec/satellite/parent.mu:781 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering: command }: SteerSatellites): void {
   const { state } = x
   state.requests = x.wrote(218, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering: command }) }))
 }
 
-/** spec/satellite/parent.mu:777 */
+/** spec/satellite/parent.mu:785 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1032,7 +1032,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:780 */
+/** spec/satellite/parent.mu:788 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1042,7 +1042,7 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:856) */
+/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:871) */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
@@ -1053,7 +1053,7 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
     skip(x, payload, from2)
     return
   }
-  state.index = x.wrote(222, int(state.index + 1, '865:14'))
+  state.index = x.wrote(222, int(state.index + 1, '880:14'))
   if (!x.asked(223, isHeard(x, payload, from2))) return x.refuse(223) // no satellite is a recipient
   record(
     x,
@@ -1064,7 +1064,7 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
   )
 }
 
-/** spec/satellite/parent.mu:869 */
+/** spec/satellite/parent.mu:884 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
@@ -1080,7 +1080,7 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   }
 }
 
-/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:882) */
+/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:897) */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
@@ -1088,7 +1088,7 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
   hearNode(x, payload, from2)
   if (!x.asked(229, carried(payload))) return x.refuse(229) // the payload is not relayed to satellites
   if (x.asked(230, !uneven(x))) {
-    state.index = x.wrote(231, int(state.index + 1, '886:32'))
+    state.index = x.wrote(231, int(state.index + 1, '901:32'))
   }
   if (!x.asked(232, isHeard(x, payload, from2))) return x.refuse(232) // no satellite is a recipient
   lapse(x)
@@ -1096,7 +1096,7 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
 
 /**
  * Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
- * locally. (spec/satellite/parent.mu:918)
+ * locally. (spec/satellite/parent.mu:933)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
@@ -1110,7 +1110,7 @@ function onTurn(x: ParentWork, { service }: Turn): void {
 
 /**
  * At the end of that synchronisation, the members' lists replace their entries in the directory.
- * (spec/satellite/parent.mu:925)
+ * (spec/satellite/parent.mu:940)
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
@@ -1121,21 +1121,21 @@ function onActivate(x: ParentWork, { service }: Activate): void {
   }
 }
 
-/** spec/satellite/parent.mu:1005 */
+/** spec/satellite/parent.mu:1035 */
 function onOwes(x: ParentWork, { debt: outbox }: Owes, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
   if (!x.asked(237, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(237)
   state.sessions = x.wrote(
     238,
-    put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1007:5'), { debt: outbox })),
+    put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1037:5'), { debt: outbox })),
   )
   state.stamping = x.wrote(239, union(state.stamping, setOf<NodeId>([peer])))
 }
 
 /**
  * The satellite has accepted the claim. The session opens when the `Bind` is delivered.
- * (spec/satellite/parent.mu:1011)
+ * (spec/satellite/parent.mu:1041)
  */
 function onWelcome(
   x: ParentWork,
@@ -1157,7 +1157,7 @@ function onWelcome(
   } else {}
 }
 
-/** spec/satellite/parent.mu:1017 */
+/** spec/satellite/parent.mu:1047 */
 function onUp(x: ParentWork, { saying: numbered }: Up, peer: NodeId): void {
   const { state } = x
   if (!x.asked(243, carried(numbered.payload))) return x.refuse(243) // satellites may not send this payload
@@ -1174,7 +1174,7 @@ function onUp(x: ParentWork, { saying: numbered }: Up, peer: NodeId): void {
   } else {}
 }
 
-/** spec/satellite/parent.mu:1023 */
+/** spec/satellite/parent.mu:1053 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1185,30 +1185,30 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:1029 */
+/** spec/satellite/parent.mu:1059 */
 function onTaken(x: ParentWork, { bond: epoch }: Taken, peer: NodeId): void {
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
     246,
-    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1030:41').bond, epoch),
+    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1060:41').bond, epoch),
   )) return x.refuse(246)
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1034 */
+/** spec/satellite/parent.mu:1064 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1035 */
+/** spec/satellite/parent.mu:1065 */
 function onAhead(x: ParentWork, { bond: epoch, reached }: Ahead, peer: NodeId): void {
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
     247,
-    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1036:45').bond, epoch),
+    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1066:45').bond, epoch),
   )) return x.refuse(247)
   x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }) }))
 }
@@ -1256,7 +1256,7 @@ function report(x: ParentWork): void {
 
 /**
  * Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
- * table. (spec/satellite/parent.mu:326)
+ * table. (spec/satellite/parent.mu:327)
  */
 function compareOfParent(x: ParentWork): void {
   const { self, state } = x
@@ -1269,11 +1269,11 @@ function compareOfParent(x: ParentWork): void {
   if (x.asked(
     10,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
-      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '329:100').at)),
+      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '330:100').at)),
   )) {
     settle(
       x,
-      valueAt(state.reports, best, '330:14'),
+      valueAt(state.reports, best, '331:14'),
       Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
@@ -1282,8 +1282,8 @@ function compareOfParent(x: ParentWork): void {
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = Knowledge$({
-        known: keepKeys(state.known, itemAt(parts, i, '336:45')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, '336:74')),
+        known: keepKeys(state.known, itemAt(parts, i, '337:45')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, '337:74')),
         drained: state.drained,
       })
       x.emit(Tell$({
@@ -1293,7 +1293,7 @@ function compareOfParent(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, '337:67') === size(parts),
+          complete: int(i + 1, '338:67') === size(parts),
         }),
       }))
     }
@@ -1302,7 +1302,7 @@ function compareOfParent(x: ParentWork): void {
 
 /**
  * Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
- * (spec/satellite/parent.mu:343)
+ * (spec/satellite/parent.mu:344)
  */
 function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
@@ -1318,7 +1318,7 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
       19,
       max(
         union(setOf<number>(state.reports.values.map(summary => summary.lead)), setOf<number>([state.lead])),
-        '349:27',
+        '350:27',
       ),
     )
   }
@@ -1350,19 +1350,19 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** Records a change of quorum in the sender's report. (spec/satellite/parent.mu:378) */
+/** Records a change of quorum in the sender's report. (spec/satellite/parent.mu:379) */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(27, has(keysOf(state.reports), from2))) return // the message belongs to an earlier round
   state.reports = x.wrote(
     28,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '380:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '381:5'), { quorate: now })),
   )
 }
 
 /**
  * Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
- * that the old parent releases its satellites and claims none. (spec/satellite/parent.mu:385)
+ * that the old parent releases its satellites and claims none. (spec/satellite/parent.mu:386)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
@@ -1391,7 +1391,7 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
 
 /**
  * Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
- * with the claims that the state exchange interrupted. (spec/satellite/parent.mu:397)
+ * with the claims that the state exchange interrupted. (spec/satellite/parent.mu:399)
  */
 function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   const { self, state } = x
@@ -1436,7 +1436,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond: epoch } = it
-      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '419:25') + 1, '419:25')))
+      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '421:25') + 1, '421:25')))
       if (x.asked(41, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond: epoch }) }))
       }
@@ -1447,8 +1447,8 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     matched: {
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
-        if (x.asked(42, size(valueAt(state.known, s5, '426:44').tried) === 0 && !has(state.members, s5))) {
-          placeBy(x, s5, concat(valueAt(state.prefers, s5, '427:20'), List.of<NodeId>(parent2)))
+        if (x.asked(42, size(valueAt(state.known, s5, '428:44').tried) === 0 && !has(state.members, s5))) {
+          placeBy(x, s5, concat(valueAt(state.prefers, s5, '429:20'), List.of<NodeId>(parent2)))
           break matched
         }
       }
@@ -1479,7 +1479,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
 
 /**
  * Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
- * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:448)
+ * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:450)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1493,7 +1493,7 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** Repeats the state exchange on the same ring. (spec/satellite/parent.mu:480) */
+/** Repeats the state exchange on the same ring. (spec/satellite/parent.mu:482) */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
@@ -1501,7 +1501,7 @@ function startOver(x: ParentWork): void {
 
 /**
  * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
- * (spec/satellite/parent.mu:486)
+ * (spec/satellite/parent.mu:488)
  */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
@@ -1524,20 +1524,20 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   state.directory = x.wrote(51, withOwn(state.directory, satellite, now))
 }
 
-/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:544) */
+/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:551) */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const previous = parentOf(valueAt(state.known, satellite, '545:17').whose)
+  const previous = parentOf(valueAt(state.known, satellite, '552:17').whose)
   if (previous !== null) {
-    state.load = x.wrote(52, put(state.load, previous, int(valueAt(state.load, previous, '545:79') - 1, '545:79')))
+    state.load = x.wrote(52, put(state.load, previous, int(valueAt(state.load, previous, '552:79') - 1, '552:79')))
   } else {}
   const next = parentOf(now)
   if (next !== null) {
-    state.load = x.wrote(53, put(state.load, next, int(valueAt(state.load, next, '546:52') + 1, '546:52')))
+    state.load = x.wrote(53, put(state.load, next, int(valueAt(state.load, next, '553:52') + 1, '553:52')))
   } else {}
   state.known = x.wrote(
     54,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '547:5'), { whose: now })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '554:5'), { whose: now })),
   )
   if (x.asked(55, same(now, Due$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(56, append(state.queue, satellite))
@@ -1546,14 +1546,14 @@ function give(x: ParentWork, satellite: NodeId, now: Whose): void {
 
 /**
  * Assigns a satellite to a parent that has not tried to reach it yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:552)
+ * (spec/satellite/parent.mu:559)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  placeBy(x, satellite, valueAt(state.prefers, satellite, '552:55'))
+  placeBy(x, satellite, valueAt(state.prefers, satellite, '559:55'))
 }
 
-/** spec/satellite/parent.mu:553 */
+/** spec/satellite/parent.mu:560 */
 function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
   give(x, satellite, Nobodys$({ kind: 'Nobodys' }))
@@ -1561,28 +1561,28 @@ function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): voi
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
   }
-  const parent = nextParent(x, valueAt(state.known, satellite, '559:22').tried, preferred)
+  const parent = nextParent(x, valueAt(state.known, satellite, '566:22').tried, preferred)
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(58, !valueAt(state.known, satellite, '562:16').gone)) {
+    if (x.asked(58, !valueAt(state.known, satellite, '569:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
       59,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '564:9'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '571:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:571) */
+/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:578) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(60, size(state.queue) > 0)) return // no satellite is waiting to be claimed
   if (x.asked(61, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '574:18')
+    const most = int(config.window - size(state.pending), '581:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
@@ -1598,7 +1598,7 @@ function claim(x: ParentWork): void {
 
 /**
  * Applies a delivered claim, whose sequence number becomes the epoch. The claimant then connects, unless its own configuration lacks
- * the satellite. (spec/satellite/parent.mu:591)
+ * the satellite. (spec/satellite/parent.mu:598)
  */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
@@ -1609,7 +1609,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '593:5'), {
+      alter(valueAt(state.known, satellite, '600:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1631,12 +1631,12 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 /**
  * Handles a satellite that refused an epoch because it has `reached` a later sequence number. This ring is quorate and has delivered
  * no later claim, so that number is from a ring that no longer exists. The parents raise `ringOffset` beyond it, and claim again.
- * (spec/satellite/parent.mu:607)
+ * (spec/satellite/parent.mu:614)
  */
 function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
   if (x.asked(71, !earlier(reached, here(x)))) {
-    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '608:47') - state.ring.seq, '608:47'))
+    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '615:47') - state.ring.seq, '615:47'))
   }
   state.at = x.wrote(73, here(x))
   if (x.asked(74, get(state.sessions, satellite) !== null)) {
@@ -1648,7 +1648,7 @@ function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
 
 /**
  * Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
- * (spec/satellite/parent.mu:616)
+ * (spec/satellite/parent.mu:623)
  */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1663,11 +1663,11 @@ function settled(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Applies a delivered `Bind`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has restarted,
- * was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:624)
+ * was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:631)
  */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, handshake: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '625:17')
+  const prior = valueAt(state.known, satellite, '632:17')
   let firstEpoch: Place | null = null as Place | null
   let acknowledged: number = handshake.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1702,7 +1702,7 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, h
         tried: emptySet<NodeId>(),
         life: handshake.life,
         told: deliveredUpTo,
-        own: valueAt(state.known, satellite, '652:12').own,
+        own: valueAt(state.known, satellite, '659:12').own,
         gone: false,
         born: firstEpoch,
       }),
@@ -1714,11 +1714,11 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, h
   if (x.asked(81, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '661:31'))) {
+  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '668:31'))) {
     if (x.asked(83, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(84, int(state.found + 1, '663:16'))
+    state.found = x.wrote(84, int(state.found + 1, '670:16'))
   }
   if (x.asked(85, has(state.drained, parent))) {
     moveOnAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
@@ -1727,30 +1727,30 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, h
 
 /**
  * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
- * (spec/satellite/parent.mu:671)
+ * (spec/satellite/parent.mu:678)
  */
 function hearSaying(x: ParentWork, satellite: NodeId, incarnation: number, numbered: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
   if (!x.asked(86, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
   // the message is not the next in sequence
-  if (!x.asked(87, numbered.number === int(k.told + 1, '674:29') || k.told === uncounted)) return
+  if (!x.asked(87, numbered.number === int(k.told + 1, '681:29') || k.told === uncounted)) return
   state.known = x.wrote(
     88,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '675:5'), { told: numbered.number })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '682:5'), { told: numbered.number })),
   )
   tell(x, satellite, numbered.payload, numbered.number)
 }
 
-/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:680) */
+/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:687) */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '681:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '688:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:685) */
+/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:692) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(89, get(state.sessions, satellite) !== null)) {
@@ -1763,18 +1763,18 @@ function free(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Schedules a retry of the absent satellites, if this parent has the lowest id.
- * (spec/satellite/parent.mu:693)
+ * (spec/satellite/parent.mu:700)
  */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(90, self === min(keysOf(state.reports), '694:16') && !has(state.armed, again))) {
+  if (x.asked(90, self === min(keysOf(state.reports), '701:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
 /**
  * Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
- * (spec/satellite/parent.mu:715)
+ * (spec/satellite/parent.mu:722)
  */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
@@ -1783,13 +1783,13 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
     91,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '717:31'))
+  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '725:31'))
   state.known = x.wrote(
     92,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '718:5'), {
+      alter(valueAt(state.known, satellite, '726:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1799,7 +1799,7 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
 
 /**
  * Stores the reloaded list of satellites, and notes those that the reload removed.
- * (spec/satellite/parent.mu:732)
+ * (spec/satellite/parent.mu:740)
  */
 function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
@@ -1809,7 +1809,7 @@ function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): voi
 
 /**
  * Multicasts the differences between the local configuration and the replicated table. Only a reload removes a satellite, so a
- * parent that starts with an old file removes none. (spec/satellite/parent.mu:739)
+ * parent that starts with an old file removes none. (spec/satellite/parent.mu:747)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1832,7 +1832,7 @@ function announce(x: ParentWork): void {
 
 /**
  * Corrects an `AddSatellites` or `RemoveSatellites` of this parent that another reload made obsolete before it was delivered.
- * (spec/satellite/parent.mu:750)
+ * (spec/satellite/parent.mu:758)
  */
 function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
@@ -1843,7 +1843,7 @@ function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
 
 /**
  * Sets a satellite's preferred parents. A new satellite is added to the table and assigned.
- * (spec/satellite/parent.mu:757)
+ * (spec/satellite/parent.mu:765)
  */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
@@ -1853,7 +1853,7 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** Releases a satellite, and removes it from the table. (spec/satellite/parent.mu:765) */
+/** Releases a satellite, and removes it from the table. (spec/satellite/parent.mu:773) */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(104, get(state.known, satellite) !== null)) return // the satellite was already removed
@@ -1863,7 +1863,7 @@ function unlist(x: ParentWork, satellite: NodeId): void {
   state.unlisted = x.wrote(107, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** Refuses all local commands that still await their delivery. (spec/satellite/parent.mu:784) */
+/** Refuses all local commands that still await their delivery. (spec/satellite/parent.mu:792) */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1879,7 +1879,7 @@ function abandonRequests(x: ParentWork): void {
 
 /**
  * Applies an operator's command on every parent. The parent that received the command answers it.
- * (spec/satellite/parent.mu:792)
+ * (spec/satellite/parent.mu:800)
  */
 function steer(x: ParentWork, request: number, command: Steering, from2: NodeId): void {
   const { self, state } = x
@@ -1918,7 +1918,7 @@ function steer(x: ParentWork, request: number, command: Steering, from2: NodeId)
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '813:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '821:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1926,13 +1926,13 @@ function steer(x: ParentWork, request: number, command: Steering, from2: NodeId)
 
 /**
  * Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `applyBind` moves it later if
- * its parent is drained. (spec/satellite/parent.mu:818)
+ * its parent is drained. (spec/satellite/parent.mu:826)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   moveOnAmong(x, satellite, takers(x))
 }
 
-/** spec/satellite/parent.mu:819 */
+/** spec/satellite/parent.mu:827 */
 function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
   if (!x.asked(117, whose(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
@@ -1940,8 +1940,8 @@ function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
     // there is no better parent
-    if (!x.asked(119, better(room(x), parents, valueAt(state.prefers, satellite, '822:34'), holder) !== null)) return
-    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '822:34'), holder)
+    if (!x.asked(119, better(room(x), parents, valueAt(state.prefers, satellite, '830:34'), holder) !== null)) return
+    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '830:34'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {}
@@ -1950,7 +1950,7 @@ function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId
 
 /**
  * Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `handingOver`).
- * (spec/satellite/parent.mu:827)
+ * (spec/satellite/parent.mu:835)
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
@@ -1964,11 +1964,11 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
 /**
  * Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
  * parents generate. A satellite that joins a new group first receives that group's membership.
- * (spec/satellite/parent.mu:837)
+ * (spec/satellite/parent.mu:845)
  */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '838:15').own
+  const was = valueAt(state.known, satellite, '846:15').own
   const processes = changed(was, payload)
   if (x.asked(122, isChange(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
     keep(
@@ -1985,10 +1985,10 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   }
   state.known = x.wrote(
     123,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '843:5'), { own: processes })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '854:5'), { own: processes })),
   )
   state.directory = x.wrote(124, withOwn(state.directory, satellite, processes))
-  const senderEpoch = number2 > 0 ? valueAt(state.known, satellite, '845:42').born : null
+  const senderEpoch = number2 > 0 ? valueAt(state.known, satellite, '856:42').born : null
   keep(
     x,
     Said$({
@@ -2015,13 +2015,13 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
 
 /**
  * Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
- * (spec/satellite/parent.mu:892)
+ * (spec/satellite/parent.mu:907)
  */
 function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (!x.asked(127, isHeard(x, payload, from2))) return // no satellite is a recipient
   forget(x)
-  state.dropped = x.wrote(128, alter(here(x), { index: int(state.index + 1, '895:37') }))
+  state.dropped = x.wrote(128, alter(here(x), { index: int(state.index + 1, '910:37') }))
   if (x.asked(129, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
@@ -2029,14 +2029,14 @@ function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:901) */
+/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:916) */
 function lapse(x: ParentWork): void {
   const { state } = x
   forget(x)
   state.lapsed = x.wrote(130, here(x))
 }
 
-/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:907) */
+/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:922) */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -2051,30 +2051,30 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
 
 /**
  * Logs an event under a new sequence number, and forwards it to those of the `satellites` that it concerns.
- * (spec/satellite/parent.mu:940)
+ * (spec/satellite/parent.mu:955)
  */
 function keep(x: ParentWork, event: News, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(134, int(state.index + 1, '941:14'))
+  state.index = x.wrote(134, int(state.index + 1, '956:14'))
   state.at = x.wrote(135, here(x))
   const entry = Entry$({ place: state.at, news: event })
   record(x, entry)
   hand(x, entry, satellites)
   // no watermark is due yet
-  if (!x.asked(136, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '946:37') >= config.weight)) return
+  if (!x.asked(136, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '961:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), satellites)
   state.unmarked = x.wrote(137, 0)
   state.unmarkedWeight = x.wrote(138, 0)
 }
 
-/** Appends an entry to the log. (spec/satellite/parent.mu:952) */
+/** Appends an entry to the log. (spec/satellite/parent.mu:967) */
 function record(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
   state.news = x.wrote(139, append(state.news, entry))
-  state.weight = x.wrote(140, int(state.weight + bytes, '955:15'))
-  state.unmarked = x.wrote(141, int(state.unmarked + 1, '956:17'))
-  state.unmarkedWeight = x.wrote(142, int(state.unmarkedWeight + bytes, '957:23'))
+  state.weight = x.wrote(140, int(state.weight + bytes, '970:15'))
+  state.unmarked = x.wrote(141, int(state.unmarked + 1, '971:17'))
+  state.unmarkedWeight = x.wrote(142, int(state.unmarkedWeight + bytes, '972:23'))
   if (x.asked(143, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
@@ -2082,29 +2082,29 @@ function record(x: ParentWork, entry: Entry): void {
 
 /**
  * Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
- * (spec/satellite/parent.mu:961)
+ * (spec/satellite/parent.mu:976)
  */
 function trim(x: ParentWork): void {
   const { config, state } = x
-  const most = int(config.history - div(config.history, 16, '962:33'), '962:16')
-  const heaviest = int(config.weight - div(config.weight, 16, '963:36'), '963:20')
+  const most = int(config.history - div(config.history, 16, '977:33'), '977:16')
+  const heaviest = int(config.weight - div(config.weight, 16, '978:36'), '978:20')
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
     144,
-    int(old + 1, '966:11') < size(state.news) && (int(size(state.news) - old, '966:37') > most || rest > heaviest),
+    int(old + 1, '981:11') < size(state.news) && (int(size(state.news) - old, '981:37') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, '966:5')
-    rest = int(rest - weightOf(itemAt(state.news, old, '967:31').news), '967:15')
-    old = int(old + 1, '968:14')
+    round(turn, 100000, '981:5')
+    rest = int(rest - weightOf(itemAt(state.news, old, '982:31').news), '982:15')
+    old = int(old + 1, '983:14')
   }
   if (!x.asked(145, old > 0)) return // the newest entry is never dropped
   state.weight = x.wrote(146, rest)
-  state.dropped = x.wrote(147, itemAt(state.news, int(old - 1, '972:21'), '972:16').place)
+  state.dropped = x.wrote(147, itemAt(state.news, int(old - 1, '987:21'), '987:16').place)
   state.news = x.wrote(148, drop(state.news, old))
 }
 
-/** Discards the log. (spec/satellite/parent.mu:976) */
+/** Discards the log. (spec/satellite/parent.mu:991) */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(149, List.of<Entry>())
@@ -2113,7 +2113,7 @@ function forget(x: ParentWork): void {
   state.unmarkedWeight = x.wrote(152, 0)
 }
 
-/** Sends a log entry to those of the `satellites` that it concerns. (spec/satellite/parent.mu:984) */
+/** Sends a log entry to those of the `satellites` that it concerns. (spec/satellite/parent.mu:999) */
 function hand(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -2173,7 +2173,7 @@ function hand(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>): void 
   }
 }
 
-/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1041) */
+/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1072) */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.parting = x.wrote(156, without(state.parting, setOf<NodeId>([satellite])))
@@ -2185,7 +2185,7 @@ function lose(x: ParentWork, satellite: NodeId): void {
   } else {}
 }
 
-/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1048) */
+/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1079) */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
@@ -2193,7 +2193,7 @@ function release(x: ParentWork, satellite: NodeId): void {
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** Removes a session from the local state. (spec/satellite/parent.mu:1054) */
+/** Removes a session from the local state. (spec/satellite/parent.mu:1085) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(159, has(state.open, satellite))) {
@@ -2206,15 +2206,15 @@ function close(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
- * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1063)
+ * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1094)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '1064:16').last
+  const last2 = valueAt(state.sessions, satellite, '1095:16').last
   const received = countUpTo(state.news, last2 ?? state.at)
   if (x.asked(
     163,
-    !missed && received > 0 && same(itemAt(state.news, int(received - 1, '1066:50'), '1066:45').place, last2),
+    !missed && received > 0 && same(itemAt(state.news, int(received - 1, '1097:50'), '1097:45').place, last2),
   )) {
     for (const entry of drop(state.news, received).items) {
       if (x.asked(164, isFor(entry.news, satellite))) {
@@ -2231,10 +2231,10 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1080) */
+/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1111) */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1081:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1112:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -2242,7 +2242,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '1082:70').told,
+      told: valueAt(state.known, satellite, '1113:70').told,
       gap,
     }),
     satellite,
@@ -2311,12 +2311,12 @@ function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<
 
 /**
  * A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
- * (spec/satellite/parent.mu:369)
+ * (spec/satellite/parent.mu:370)
  */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '370:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '371:68').keeps, satellite)) {
       return was
     }
   }
@@ -2327,13 +2327,13 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
 
 /**
  * The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
- * (spec/satellite/parent.mu:375)
+ * (spec/satellite/parent.mu:376)
  */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(summary => summary.quorate)
 }
 
-/** Whether the parent has claimed or holds the satellite under this epoch. (spec/satellite/parent.mu:540) */
+/** Whether the parent has claimed or holds the satellite under this epoch. (spec/satellite/parent.mu:547) */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond: epoch }), Held$({ kind: 'Held', parent, bond: epoch })]),
@@ -2343,7 +2343,7 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, epoch:
 
 /**
  * The recipients of a message: its sender, and the nodes that have a process in its group.
- * (spec/satellite/parent.mu:932)
+ * (spec/satellite/parent.mu:947)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -2351,7 +2351,7 @@ function audience({ state }: ParentReading, payload: Payload, from2: NodeId): So
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:937) */
+/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:952) */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2392,164 +2392,164 @@ const sites: readonly Site[] = [
   /* 6 */ { kind: 'assign', file, line: 261, column: 5, text: 'source := None', field: 'source' },
   /* 7 */ { kind: 'assign', file, line: 262, column: 5, text: 'incoming := nothing', field: 'incoming' },
   /* 8 */ { kind: 'assign', file, line: 277, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
-  /* 9 */ { kind: 'when', file, line: 327, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'some reports are still missing' },
-  /* 10 */ { kind: 'if', file, line: 329, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 11 */ { kind: 'assign', file, line: 332, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 12 */ { kind: 'when', file, line: 333, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
-  /* 13 */ { kind: 'if', file, line: 344, column: 8, text: 'index < 0' },
-  /* 14 */ { kind: 'assign', file, line: 344, column: 20, text: 'index := 0', field: 'index' },
-  /* 15 */ { kind: 'if', file, line: 345, column: 8, text: 'not ending' },
-  /* 16 */ { kind: 'assign', file, line: 346, column: 7, text: 'alike := {}', field: 'alike' },
-  /* 17 */ { kind: 'assign', file, line: 347, column: 7, text: 'part := None', field: 'part' },
-  /* 18 */ { kind: 'if', file, line: 349, column: 8, text: 'quorum()' },
-  /* 19 */ { kind: 'assign', file, line: 349, column: 19, text: 'lead := max({ summary.lead for _, summary in reports } + { lead })', field: 'lead' },
-  /* 20 */ { kind: 'if', file, line: 351, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 21 */ { kind: 'assign', file, line: 353, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 22 */ { kind: 'if', file, line: 359, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
-  /* 23 */ { kind: 'assign', file, line: 362, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 24 */ { kind: 'assign', file, line: 363, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 25 */ { kind: 'assign', file, line: 364, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 26 */ { kind: 'if', file, line: 365, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'when', file, line: 379, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
-  /* 28 */ { kind: 'assign', file, line: 380, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 29 */ { kind: 'when', file, line: 386, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'the report belongs to an earlier ring, or is another parent\'s answer' },
-  /* 30 */ { kind: 'if', file, line: 387, column: 8, text: 'older == {}' },
-  /* 31 */ { kind: 'assign', file, line: 391, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 32 */ { kind: 'assign', file, line: 398, column: 5, text: 'become Acting', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 402, column: 5, text: 'intact := true', field: 'intact' },
-  /* 34 */ { kind: 'assign', file, line: 403, column: 5, text: 'lapsed := None', field: 'lapsed' },
-  /* 35 */ { kind: 'assign', file, line: 404, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
-  /* 36 */ { kind: 'assign', file, line: 405, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 37 */ { kind: 'if', file, line: 407, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 38 */ { kind: 'if', file, line: 410, column: 8, text: 'whole' },
-  /* 39 */ { kind: 'if', file, line: 414, column: 8, text: 'not whole' },
-  /* 40 */ { kind: 'assign', file, line: 419, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 41 */ { kind: 'if', file, line: 421, column: 12, text: 'parent == self and s not in open' },
-  /* 42 */ { kind: 'where', file, line: 426, column: 44, text: 'known[s].tried == {} and s not in members' },
-  /* 43 */ { kind: 'if', file, line: 431, column: 10, text: 'k.whose == Nobodys' },
-  /* 44 */ { kind: 'if', file, line: 433, column: 12, text: 'k.tried == {}' },
-  /* 45 */ { kind: 'if', file, line: 437, column: 8, text: 'reserves() != {}' },
-  /* 46 */ { kind: 'if', file, line: 439, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
-  /* 47 */ { kind: 'assign', file, line: 449, column: 5, text: 'become Idle', field: 'phase' },
-  /* 48 */ { kind: 'assign', file, line: 450, column: 5, text: 'intact := false', field: 'intact' },
-  /* 49 */ { kind: 'assign', file, line: 452, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 50 */ { kind: 'when', file, line: 488, column: 10, text: 'was != now', reason: 'they know' },
-  /* 51 */ { kind: 'assign', file, line: 493, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 52 */ { kind: 'assign', file, line: 545, column: 61, text: 'load[previous] := load[previous] - 1', field: 'load' },
-  /* 53 */ { kind: 'assign', file, line: 546, column: 38, text: 'load[next] := load[next] + 1', field: 'load' },
-  /* 54 */ { kind: 'assign', file, line: 547, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 55 */ { kind: 'if', file, line: 548, column: 8, text: 'now == Due(self)' },
-  /* 56 */ { kind: 'assign', file, line: 548, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 57 */ { kind: 'if', file, line: 555, column: 8, text: 'satellite in members' },
-  /* 58 */ { kind: 'if', file, line: 562, column: 12, text: 'not known[satellite].gone' },
-  /* 59 */ { kind: 'assign', file, line: 564, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 60 */ { kind: 'when', file, line: 572, column: 10, text: 'size(queue) > 0', reason: 'no satellite is waiting to be claimed' },
-  /* 61 */ { kind: 'if', file, line: 573, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 62 */ { kind: 'assign', file, line: 576, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 63 */ { kind: 'assign', file, line: 577, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 64 */ { kind: 'if', file, line: 581, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 65 */ { kind: 'when', file, line: 592, column: 10, text: 'whose(satellite) == Due(from)', reason: 'the satellite is not assigned to that parent' },
-  /* 66 */ { kind: 'assign', file, line: 593, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 67 */ { kind: 'when', file, line: 594, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
-  /* 68 */ { kind: 'if', file, line: 596, column: 8, text: 'get(configured, satellite) == None' },
-  /* 69 */ { kind: 'assign', file, line: 599, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 70 */ { kind: 'assign', file, line: 600, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 71 */ { kind: 'if', file, line: 608, column: 8, text: 'not earlier(reached, here())' },
-  /* 72 */ { kind: 'assign', file, line: 608, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 73 */ { kind: 'assign', file, line: 609, column: 5, text: 'at := here()', field: 'at' },
-  /* 74 */ { kind: 'if', file, line: 610, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 75 */ { kind: 'if', file, line: 617, column: 8, text: 'satellite in pending' },
-  /* 76 */ { kind: 'assign', file, line: 618, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 77 */ { kind: 'if', file, line: 619, column: 8, text: 'satellite in parting' },
-  /* 78 */ { kind: 'if', file, line: 641, column: 10, text: 'change.number <= deliveredUpTo' },
-  /* 79 */ { kind: 'if', file, line: 643, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
-  /* 80 */ { kind: 'assign', file, line: 647, column: 5, text: 'known[satellite] := Known( Held(parent, epoch), tried: {}, life: handshake.life, told: deliveredUpTo, own: known[satellite].own, gone: false, born: firstEpoch )', field: 'known' },
-  /* 81 */ { kind: 'if', file, line: 660, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 82 */ { kind: 'if', file, line: 661, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 83 */ { kind: 'if', file, line: 662, column: 10, text: 'found == 0' },
-  /* 84 */ { kind: 'assign', file, line: 663, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 85 */ { kind: 'if', file, line: 665, column: 8, text: 'parent in drained' },
-  /* 86 */ { kind: 'when', file, line: 673, column: 10, text: 'k.life == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
-  /* 87 */ { kind: 'when', file, line: 674, column: 10, text: 'numbered.number == k.told + 1 or k.told == uncounted', reason: 'the message is not the next in sequence' },
-  /* 88 */ { kind: 'assign', file, line: 675, column: 5, text: 'known[satellite].told := numbered.number', field: 'known' },
-  /* 89 */ { kind: 'if', file, line: 686, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 90 */ { kind: 'if', file, line: 694, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 91 */ { kind: 'when', file, line: 716, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'the satellite has a parent, or is not listed' },
-  /* 92 */ { kind: 'assign', file, line: 718, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
-  /* 93 */ { kind: 'assign', file, line: 733, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 94 */ { kind: 'assign', file, line: 734, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 95 */ { kind: 'assign', file, line: 740, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 96 */ { kind: 'if', file, line: 743, column: 10, text: 'some != {}' },
-  /* 97 */ { kind: 'if', file, line: 745, column: 8, text: 'unlisted != {}' },
-  /* 98 */ { kind: 'if', file, line: 746, column: 8, text: 'offered != Some(config.parents)' },
-  /* 99 */ { kind: 'when', file, line: 751, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
-  /* 100 */ { kind: 'assign', file, line: 752, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 101 */ { kind: 'assign', file, line: 758, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 102 */ { kind: 'when', file, line: 759, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 103 */ { kind: 'assign', file, line: 760, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 104 */ { kind: 'when', file, line: 766, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
-  /* 105 */ { kind: 'assign', file, line: 768, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 106 */ { kind: 'assign', file, line: 769, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 107 */ { kind: 'assign', file, line: 770, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 108 */ { kind: 'assign', file, line: 788, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 109 */ { kind: 'if', file, line: 795, column: 8, text: 'refusal == None' },
-  /* 110 */ { kind: 'if', file, line: 797, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 111 */ { kind: 'assign', file, line: 799, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 112 */ { kind: 'if', file, line: 801, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 113 */ { kind: 'if', file, line: 803, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 114 */ { kind: 'assign', file, line: 807, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 115 */ { kind: 'when', file, line: 811, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
-  /* 116 */ { kind: 'assign', file, line: 812, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 117 */ { kind: 'when', file, line: 820, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
-  /* 118 */ { kind: 'when', file, line: 821, column: 10, text: 'parentOf(whose(satellite)) is Some(holder)', reason: 'it is absent' },
-  /* 119 */ { kind: 'when', file, line: 822, column: 10, text: 'better(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
-  /* 120 */ { kind: 'if', file, line: 828, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 121 */ { kind: 'assign', file, line: 830, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 122 */ { kind: 'if', file, line: 840, column: 8, text: 'isChange(payload) and not groupsOf(processes) subset groupsOf(was)' },
-  /* 123 */ { kind: 'assign', file, line: 843, column: 5, text: 'known[satellite].own := processes', field: 'known' },
-  /* 124 */ { kind: 'assign', file, line: 844, column: 5, text: 'directory := withOwn(directory, satellite, processes)', field: 'directory' },
-  /* 125 */ { kind: 'when', file, line: 849, column: 12, text: 'not isRepeated(get(delivered, satellite), messageId, payload)', reason: 'the message was delivered here on another ring' },
-  /* 126 */ { kind: 'assign', file, line: 850, column: 7, text: 'delivered[satellite] := furthest(get(delivered, satellite), messageId)', field: 'delivered' },
-  /* 127 */ { kind: 'when', file, line: 893, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
-  /* 128 */ { kind: 'assign', file, line: 895, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 129 */ { kind: 'if', file, line: 896, column: 8, text: 'phase == Acting' },
-  /* 130 */ { kind: 'assign', file, line: 903, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
-  /* 131 */ { kind: 'assign', file, line: 909, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 132 */ { kind: 'if', file, line: 910, column: 15, text: 'isChange(payload)' },
-  /* 133 */ { kind: 'assign', file, line: 911, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 134 */ { kind: 'assign', file, line: 941, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 135 */ { kind: 'assign', file, line: 942, column: 5, text: 'at := here()', field: 'at' },
-  /* 136 */ { kind: 'when', file, line: 946, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
-  /* 137 */ { kind: 'assign', file, line: 948, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 138 */ { kind: 'assign', file, line: 949, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 139 */ { kind: 'assign', file, line: 954, column: 5, text: 'news := append(news, entry)', field: 'news' },
-  /* 140 */ { kind: 'assign', file, line: 955, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 141 */ { kind: 'assign', file, line: 956, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 142 */ { kind: 'assign', file, line: 957, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 143 */ { kind: 'if', file, line: 958, column: 8, text: 'size(news) > config.history or weight > config.weight' },
-  /* 144 */ { kind: 'while', file, line: 966, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
-  /* 145 */ { kind: 'when', file, line: 970, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
-  /* 146 */ { kind: 'assign', file, line: 971, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 147 */ { kind: 'assign', file, line: 972, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
-  /* 148 */ { kind: 'assign', file, line: 973, column: 5, text: 'news := drop(news, old)', field: 'news' },
-  /* 149 */ { kind: 'assign', file, line: 977, column: 5, text: 'news := []', field: 'news' },
-  /* 150 */ { kind: 'assign', file, line: 978, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 151 */ { kind: 'assign', file, line: 979, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 152 */ { kind: 'assign', file, line: 980, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 153 */ { kind: 'where', file, line: 988, column: 48, text: 'recipients meets stamping' },
-  /* 154 */ { kind: 'if', file, line: 992, column: 12, text: 'recipients != {}' },
-  /* 155 */ { kind: 'if', file, line: 999, column: 59, text: 'satellite in satellites' },
-  /* 156 */ { kind: 'assign', file, line: 1042, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 157 */ { kind: 'when', file, line: 1043, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
-  /* 158 */ { kind: 'assign', file, line: 1050, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 159 */ { kind: 'if', file, line: 1055, column: 8, text: 'satellite in open' },
-  /* 160 */ { kind: 'assign', file, line: 1056, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 161 */ { kind: 'assign', file, line: 1057, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 162 */ { kind: 'assign', file, line: 1058, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 163 */ { kind: 'if', file, line: 1066, column: 8, text: 'not missed and received > 0 and Some(news[received - 1].place) == last' },
-  /* 164 */ { kind: 'if', file, line: 1068, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 165 */ { kind: 'if', file, line: 1072, column: 10, text: 'lead > 0' },
-  /* 166 */ { kind: 'assign', file, line: 1076, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 9 */ { kind: 'when', file, line: 328, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'some reports are still missing' },
+  /* 10 */ { kind: 'if', file, line: 330, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 11 */ { kind: 'assign', file, line: 333, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 12 */ { kind: 'when', file, line: 334, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
+  /* 13 */ { kind: 'if', file, line: 345, column: 8, text: 'index < 0' },
+  /* 14 */ { kind: 'assign', file, line: 345, column: 20, text: 'index := 0', field: 'index' },
+  /* 15 */ { kind: 'if', file, line: 346, column: 8, text: 'not ending' },
+  /* 16 */ { kind: 'assign', file, line: 347, column: 7, text: 'alike := {}', field: 'alike' },
+  /* 17 */ { kind: 'assign', file, line: 348, column: 7, text: 'part := None', field: 'part' },
+  /* 18 */ { kind: 'if', file, line: 350, column: 8, text: 'quorum()' },
+  /* 19 */ { kind: 'assign', file, line: 350, column: 19, text: 'lead := max({ summary.lead for _, summary in reports } + { lead })', field: 'lead' },
+  /* 20 */ { kind: 'if', file, line: 352, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 21 */ { kind: 'assign', file, line: 354, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 22 */ { kind: 'if', file, line: 360, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
+  /* 23 */ { kind: 'assign', file, line: 363, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 24 */ { kind: 'assign', file, line: 364, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 25 */ { kind: 'assign', file, line: 365, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 26 */ { kind: 'if', file, line: 366, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'when', file, line: 380, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
+  /* 28 */ { kind: 'assign', file, line: 381, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 29 */ { kind: 'when', file, line: 387, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'the report belongs to an earlier ring, or is another parent\'s answer' },
+  /* 30 */ { kind: 'if', file, line: 389, column: 8, text: 'older == {}' },
+  /* 31 */ { kind: 'assign', file, line: 393, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 32 */ { kind: 'assign', file, line: 400, column: 5, text: 'become Acting', field: 'phase' },
+  /* 33 */ { kind: 'assign', file, line: 404, column: 5, text: 'intact := true', field: 'intact' },
+  /* 34 */ { kind: 'assign', file, line: 405, column: 5, text: 'lapsed := None', field: 'lapsed' },
+  /* 35 */ { kind: 'assign', file, line: 406, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
+  /* 36 */ { kind: 'assign', file, line: 407, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 37 */ { kind: 'if', file, line: 409, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 38 */ { kind: 'if', file, line: 412, column: 8, text: 'whole' },
+  /* 39 */ { kind: 'if', file, line: 416, column: 8, text: 'not whole' },
+  /* 40 */ { kind: 'assign', file, line: 421, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 41 */ { kind: 'if', file, line: 423, column: 12, text: 'parent == self and s not in open' },
+  /* 42 */ { kind: 'where', file, line: 428, column: 44, text: 'known[s].tried == {} and s not in members' },
+  /* 43 */ { kind: 'if', file, line: 433, column: 10, text: 'k.whose == Nobodys' },
+  /* 44 */ { kind: 'if', file, line: 435, column: 12, text: 'k.tried == {}' },
+  /* 45 */ { kind: 'if', file, line: 439, column: 8, text: 'reserves() != {}' },
+  /* 46 */ { kind: 'if', file, line: 441, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
+  /* 47 */ { kind: 'assign', file, line: 451, column: 5, text: 'become Idle', field: 'phase' },
+  /* 48 */ { kind: 'assign', file, line: 452, column: 5, text: 'intact := false', field: 'intact' },
+  /* 49 */ { kind: 'assign', file, line: 454, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 490, column: 10, text: 'was != now', reason: 'they know' },
+  /* 51 */ { kind: 'assign', file, line: 495, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 52 */ { kind: 'assign', file, line: 552, column: 61, text: 'load[previous] := load[previous] - 1', field: 'load' },
+  /* 53 */ { kind: 'assign', file, line: 553, column: 38, text: 'load[next] := load[next] + 1', field: 'load' },
+  /* 54 */ { kind: 'assign', file, line: 554, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 55 */ { kind: 'if', file, line: 555, column: 8, text: 'now == Due(self)' },
+  /* 56 */ { kind: 'assign', file, line: 555, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 57 */ { kind: 'if', file, line: 562, column: 8, text: 'satellite in members' },
+  /* 58 */ { kind: 'if', file, line: 569, column: 12, text: 'not known[satellite].gone' },
+  /* 59 */ { kind: 'assign', file, line: 571, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 60 */ { kind: 'when', file, line: 579, column: 10, text: 'size(queue) > 0', reason: 'no satellite is waiting to be claimed' },
+  /* 61 */ { kind: 'if', file, line: 580, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 62 */ { kind: 'assign', file, line: 583, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 63 */ { kind: 'assign', file, line: 584, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 64 */ { kind: 'if', file, line: 588, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 65 */ { kind: 'when', file, line: 599, column: 10, text: 'whose(satellite) == Due(from)', reason: 'the satellite is not assigned to that parent' },
+  /* 66 */ { kind: 'assign', file, line: 600, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 67 */ { kind: 'when', file, line: 601, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
+  /* 68 */ { kind: 'if', file, line: 603, column: 8, text: 'get(configured, satellite) == None' },
+  /* 69 */ { kind: 'assign', file, line: 606, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 70 */ { kind: 'assign', file, line: 607, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 71 */ { kind: 'if', file, line: 615, column: 8, text: 'not earlier(reached, here())' },
+  /* 72 */ { kind: 'assign', file, line: 615, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 73 */ { kind: 'assign', file, line: 616, column: 5, text: 'at := here()', field: 'at' },
+  /* 74 */ { kind: 'if', file, line: 617, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 624, column: 8, text: 'satellite in pending' },
+  /* 76 */ { kind: 'assign', file, line: 625, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 77 */ { kind: 'if', file, line: 626, column: 8, text: 'satellite in parting' },
+  /* 78 */ { kind: 'if', file, line: 648, column: 10, text: 'change.number <= deliveredUpTo' },
+  /* 79 */ { kind: 'if', file, line: 650, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
+  /* 80 */ { kind: 'assign', file, line: 654, column: 5, text: 'known[satellite] := Known( Held(parent, epoch), tried: {}, life: handshake.life, told: deliveredUpTo, own: known[satellite].own, gone: false, born: firstEpoch )', field: 'known' },
+  /* 81 */ { kind: 'if', file, line: 667, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 82 */ { kind: 'if', file, line: 668, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 83 */ { kind: 'if', file, line: 669, column: 10, text: 'found == 0' },
+  /* 84 */ { kind: 'assign', file, line: 670, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 85 */ { kind: 'if', file, line: 672, column: 8, text: 'parent in drained' },
+  /* 86 */ { kind: 'when', file, line: 680, column: 10, text: 'k.life == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
+  /* 87 */ { kind: 'when', file, line: 681, column: 10, text: 'numbered.number == k.told + 1 or k.told == uncounted', reason: 'the message is not the next in sequence' },
+  /* 88 */ { kind: 'assign', file, line: 682, column: 5, text: 'known[satellite].told := numbered.number', field: 'known' },
+  /* 89 */ { kind: 'if', file, line: 693, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 90 */ { kind: 'if', file, line: 701, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 91 */ { kind: 'when', file, line: 723, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'the satellite has a parent, or is not listed' },
+  /* 92 */ { kind: 'assign', file, line: 726, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 93 */ { kind: 'assign', file, line: 741, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 94 */ { kind: 'assign', file, line: 742, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 95 */ { kind: 'assign', file, line: 748, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 96 */ { kind: 'if', file, line: 751, column: 10, text: 'some != {}' },
+  /* 97 */ { kind: 'if', file, line: 753, column: 8, text: 'unlisted != {}' },
+  /* 98 */ { kind: 'if', file, line: 754, column: 8, text: 'offered != Some(config.parents)' },
+  /* 99 */ { kind: 'when', file, line: 759, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
+  /* 100 */ { kind: 'assign', file, line: 760, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 101 */ { kind: 'assign', file, line: 766, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 102 */ { kind: 'when', file, line: 767, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 103 */ { kind: 'assign', file, line: 768, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 104 */ { kind: 'when', file, line: 774, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
+  /* 105 */ { kind: 'assign', file, line: 776, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 777, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 107 */ { kind: 'assign', file, line: 778, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 108 */ { kind: 'assign', file, line: 796, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 109 */ { kind: 'if', file, line: 803, column: 8, text: 'refusal == None' },
+  /* 110 */ { kind: 'if', file, line: 805, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 111 */ { kind: 'assign', file, line: 807, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 112 */ { kind: 'if', file, line: 809, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 113 */ { kind: 'if', file, line: 811, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 114 */ { kind: 'assign', file, line: 815, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 115 */ { kind: 'when', file, line: 819, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
+  /* 116 */ { kind: 'assign', file, line: 820, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 117 */ { kind: 'when', file, line: 828, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
+  /* 118 */ { kind: 'when', file, line: 829, column: 10, text: 'parentOf(whose(satellite)) is Some(holder)', reason: 'it is absent' },
+  /* 119 */ { kind: 'when', file, line: 830, column: 10, text: 'better(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
+  /* 120 */ { kind: 'if', file, line: 836, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 121 */ { kind: 'assign', file, line: 838, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 122 */ { kind: 'if', file, line: 848, column: 8, text: 'isChange(payload) and not groupsOf(processes) subset groupsOf(was)' },
+  /* 123 */ { kind: 'assign', file, line: 854, column: 5, text: 'known[satellite].own := processes', field: 'known' },
+  /* 124 */ { kind: 'assign', file, line: 855, column: 5, text: 'directory := withOwn(directory, satellite, processes)', field: 'directory' },
+  /* 125 */ { kind: 'when', file, line: 863, column: 12, text: 'not isRepeated(get(delivered, satellite), messageId, payload)', reason: 'the message was delivered here on another ring' },
+  /* 126 */ { kind: 'assign', file, line: 865, column: 7, text: 'delivered[satellite] := furthest(get(delivered, satellite), messageId)', field: 'delivered' },
+  /* 127 */ { kind: 'when', file, line: 908, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
+  /* 128 */ { kind: 'assign', file, line: 910, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 129 */ { kind: 'if', file, line: 911, column: 8, text: 'phase == Acting' },
+  /* 130 */ { kind: 'assign', file, line: 918, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
+  /* 131 */ { kind: 'assign', file, line: 924, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 132 */ { kind: 'if', file, line: 925, column: 15, text: 'isChange(payload)' },
+  /* 133 */ { kind: 'assign', file, line: 926, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 134 */ { kind: 'assign', file, line: 956, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 135 */ { kind: 'assign', file, line: 957, column: 5, text: 'at := here()', field: 'at' },
+  /* 136 */ { kind: 'when', file, line: 961, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
+  /* 137 */ { kind: 'assign', file, line: 963, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 138 */ { kind: 'assign', file, line: 964, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 139 */ { kind: 'assign', file, line: 969, column: 5, text: 'news := append(news, entry)', field: 'news' },
+  /* 140 */ { kind: 'assign', file, line: 970, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 141 */ { kind: 'assign', file, line: 971, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 142 */ { kind: 'assign', file, line: 972, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 143 */ { kind: 'if', file, line: 973, column: 8, text: 'size(news) > config.history or weight > config.weight' },
+  /* 144 */ { kind: 'while', file, line: 981, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
+  /* 145 */ { kind: 'when', file, line: 985, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
+  /* 146 */ { kind: 'assign', file, line: 986, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 147 */ { kind: 'assign', file, line: 987, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
+  /* 148 */ { kind: 'assign', file, line: 988, column: 5, text: 'news := drop(news, old)', field: 'news' },
+  /* 149 */ { kind: 'assign', file, line: 992, column: 5, text: 'news := []', field: 'news' },
+  /* 150 */ { kind: 'assign', file, line: 993, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 151 */ { kind: 'assign', file, line: 994, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 152 */ { kind: 'assign', file, line: 995, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 153 */ { kind: 'where', file, line: 1003, column: 48, text: 'recipients meets stamping' },
+  /* 154 */ { kind: 'if', file, line: 1012, column: 12, text: 'recipients != {}' },
+  /* 155 */ { kind: 'if', file, line: 1029, column: 59, text: 'satellite in satellites' },
+  /* 156 */ { kind: 'assign', file, line: 1073, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 157 */ { kind: 'when', file, line: 1074, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
+  /* 158 */ { kind: 'assign', file, line: 1081, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 159 */ { kind: 'if', file, line: 1086, column: 8, text: 'satellite in open' },
+  /* 160 */ { kind: 'assign', file, line: 1087, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 161 */ { kind: 'assign', file, line: 1088, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 162 */ { kind: 'assign', file, line: 1089, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 163 */ { kind: 'if', file, line: 1097, column: 8, text: 'not missed and received > 0 and Some(news[received - 1].place) == last' },
+  /* 164 */ { kind: 'if', file, line: 1099, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 165 */ { kind: 'if', file, line: 1103, column: 10, text: 'lead > 0' },
+  /* 166 */ { kind: 'assign', file, line: 1107, column: 5, text: 'open := open + { satellite }', field: 'open' },
   /* 167 */ { kind: 'assign', file, line: 237, column: 5, text: 'alike := if alike == {} then survivors else alike & survivors', field: 'alike' },
   /* 168 */ { kind: 'assign', file, line: 238, column: 5, text: 'part := first(alike)', field: 'part' },
   /* 169 */ { kind: 'assign', file, line: 239, column: 5, text: 'ending := true', field: 'ending' },
@@ -2568,69 +2568,69 @@ const sites: readonly Site[] = [
   /* 182 */ { kind: 'when', file, line: 299, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
   /* 183 */ { kind: 'assign', file, line: 300, column: 5, text: 'index := index + 1', field: 'index' },
   /* 184 */ { kind: 'when', file, line: 303, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
-  /* 185 */ { kind: 'if', file, line: 304, column: 12, text: 'reports == {}' },
-  /* 186 */ { kind: 'assign', file, line: 305, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
-  /* 187 */ { kind: 'assign', file, line: 307, column: 9, text: 'reports[from] := summary', field: 'reports' },
-  /* 188 */ { kind: 'when', file, line: 311, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
-  /* 189 */ { kind: 'assign', file, line: 312, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 190 */ { kind: 'if', file, line: 313, column: 12, text: 'complete' },
-  /* 191 */ { kind: 'if', file, line: 317, column: 12, text: 'source == None' },
-  /* 192 */ { kind: 'assign', file, line: 459, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 193 */ { kind: 'when', file, line: 466, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 194 */ { kind: 'assign', file, line: 467, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 195 */ { kind: 'if', file, line: 472, column: 12, text: 'quorum()' },
-  /* 196 */ { kind: 'when', file, line: 498, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 197 */ { kind: 'assign', file, line: 499, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 198 */ { kind: 'assign', file, line: 500, column: 5, text: 'at := here()', field: 'at' },
-  /* 199 */ { kind: 'where', file, line: 504, column: 40, text: 'whose(s) == Claimed(parent: from, bond: epoch)' },
-  /* 200 */ { kind: 'where', file, line: 505, column: 30, text: 'has(from, s, epoch)' },
-  /* 201 */ { kind: 'if', file, line: 506, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 202 */ { kind: 'assign', file, line: 507, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 203 */ { kind: 'where', file, line: 511, column: 29, text: 'has(from, s, epoch)' },
-  /* 204 */ { kind: 'assign', file, line: 513, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 205 */ { kind: 'where', file, line: 517, column: 42, text: 'has(from, s, epoch) and part == None' },
-  /* 206 */ { kind: 'if', file, line: 521, column: 12, text: 'from == self' },
-  /* 207 */ { kind: 'if', file, line: 525, column: 12, text: 'from == self' },
-  /* 208 */ { kind: 'if', file, line: 530, column: 12, text: 'not quorum()' },
-  /* 209 */ { kind: 'if', file, line: 536, column: 8, text: 'intact and content != Regroup' },
-  /* 210 */ { kind: 'assign', file, line: 584, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 211 */ { kind: 'assign', file, line: 703, column: 5, text: 'found := 0', field: 'found' },
-  /* 212 */ { kind: 'when', file, line: 704, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
-  /* 213 */ { kind: 'when', file, line: 706, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
-  /* 214 */ { kind: 'assign', file, line: 708, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 215 */ { kind: 'if', file, line: 709, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 216 */ { kind: 'assign', file, line: 709, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 217 */ { kind: 'if', file, line: 729, column: 8, text: 'offered != Some(config.parents)' },
-  /* 218 */ { kind: 'assign', file, line: 774, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 219 */ { kind: 'when', file, line: 857, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 220 */ { kind: 'when', file, line: 859, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 221 */ { kind: 'if', file, line: 860, column: 8, text: 'uneven()' },
-  /* 222 */ { kind: 'assign', file, line: 865, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 223 */ { kind: 'when', file, line: 866, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
-  /* 224 */ { kind: 'when', file, line: 870, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 225 */ { kind: 'when', file, line: 872, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 226 */ { kind: 'when', file, line: 874, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
-  /* 227 */ { kind: 'if', file, line: 875, column: 8, text: 'uneven()' },
-  /* 228 */ { kind: 'when', file, line: 883, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 229 */ { kind: 'when', file, line: 885, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 230 */ { kind: 'if', file, line: 886, column: 8, text: 'not uneven()' },
-  /* 231 */ { kind: 'assign', file, line: 886, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 232 */ { kind: 'when', file, line: 888, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
-  /* 233 */ { kind: 'when', file, line: 919, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
-  /* 234 */ { kind: 'if', file, line: 921, column: 10, text: 'k.own != {}' },
-  /* 235 */ { kind: 'when', file, line: 926, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
-  /* 236 */ { kind: 'assign', file, line: 928, column: 26, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 237 */ { kind: 'when', file, line: 1006, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
-  /* 238 */ { kind: 'assign', file, line: 1007, column: 5, text: 'sessions[peer].debt := Some(outbox)', field: 'sessions' },
-  /* 239 */ { kind: 'assign', file, line: 1008, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 240 */ { kind: 'when', file, line: 1012, column: 10, text: 'get(sessions, peer) is Some(session) and session.bond == epoch', reason: 'the message belongs to an earlier session' },
-  /* 241 */ { kind: 'when', file, line: 1012, column: 51, text: 'session.bond == epoch', reason: 'the message belongs to an earlier session' },
-  /* 242 */ { kind: 'assign', file, line: 1013, column: 5, text: 'sessions[peer] := session with { life: incarnation, last: last, debt: None }', field: 'sessions' },
-  /* 243 */ { kind: 'when', file, line: 1018, column: 10, text: 'carried(numbered.payload)', reason: 'satellites may not send this payload' },
-  /* 244 */ { kind: 'when', file, line: 1019, column: 10, text: 'get(sessions, peer) is Some(session) and session.life > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 245 */ { kind: 'when', file, line: 1019, column: 51, text: 'session.life > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 246 */ { kind: 'when', file, line: 1030, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == epoch', reason: 'the message belongs to an earlier session' },
-  /* 247 */ { kind: 'when', file, line: 1036, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == epoch', reason: 'the message belongs to an earlier session' },
+  /* 185 */ { kind: 'if', file, line: 305, column: 12, text: 'reports == {}' },
+  /* 186 */ { kind: 'assign', file, line: 306, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
+  /* 187 */ { kind: 'assign', file, line: 308, column: 9, text: 'reports[from] := summary', field: 'reports' },
+  /* 188 */ { kind: 'when', file, line: 312, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
+  /* 189 */ { kind: 'assign', file, line: 313, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 190 */ { kind: 'if', file, line: 314, column: 12, text: 'complete' },
+  /* 191 */ { kind: 'if', file, line: 318, column: 12, text: 'source == None' },
+  /* 192 */ { kind: 'assign', file, line: 461, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 193 */ { kind: 'when', file, line: 468, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 194 */ { kind: 'assign', file, line: 469, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 195 */ { kind: 'if', file, line: 474, column: 12, text: 'quorum()' },
+  /* 196 */ { kind: 'when', file, line: 500, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 197 */ { kind: 'assign', file, line: 501, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 198 */ { kind: 'assign', file, line: 502, column: 5, text: 'at := here()', field: 'at' },
+  /* 199 */ { kind: 'where', file, line: 506, column: 40, text: 'whose(s) == Claimed(parent: from, bond: epoch)' },
+  /* 200 */ { kind: 'where', file, line: 512, column: 30, text: 'has(from, s, epoch)' },
+  /* 201 */ { kind: 'if', file, line: 513, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 202 */ { kind: 'assign', file, line: 514, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 203 */ { kind: 'where', file, line: 518, column: 29, text: 'has(from, s, epoch)' },
+  /* 204 */ { kind: 'assign', file, line: 520, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 205 */ { kind: 'where', file, line: 524, column: 42, text: 'has(from, s, epoch) and part == None' },
+  /* 206 */ { kind: 'if', file, line: 528, column: 12, text: 'from == self' },
+  /* 207 */ { kind: 'if', file, line: 532, column: 12, text: 'from == self' },
+  /* 208 */ { kind: 'if', file, line: 537, column: 12, text: 'not quorum()' },
+  /* 209 */ { kind: 'if', file, line: 543, column: 8, text: 'intact and content != Regroup' },
+  /* 210 */ { kind: 'assign', file, line: 591, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 211 */ { kind: 'assign', file, line: 710, column: 5, text: 'found := 0', field: 'found' },
+  /* 212 */ { kind: 'when', file, line: 711, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
+  /* 213 */ { kind: 'when', file, line: 713, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
+  /* 214 */ { kind: 'assign', file, line: 715, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 215 */ { kind: 'if', file, line: 716, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 216 */ { kind: 'assign', file, line: 716, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 217 */ { kind: 'if', file, line: 737, column: 8, text: 'offered != Some(config.parents)' },
+  /* 218 */ { kind: 'assign', file, line: 782, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 219 */ { kind: 'when', file, line: 872, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 220 */ { kind: 'when', file, line: 874, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 221 */ { kind: 'if', file, line: 875, column: 8, text: 'uneven()' },
+  /* 222 */ { kind: 'assign', file, line: 880, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 223 */ { kind: 'when', file, line: 881, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
+  /* 224 */ { kind: 'when', file, line: 885, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 225 */ { kind: 'when', file, line: 887, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 226 */ { kind: 'when', file, line: 889, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
+  /* 227 */ { kind: 'if', file, line: 890, column: 8, text: 'uneven()' },
+  /* 228 */ { kind: 'when', file, line: 898, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 229 */ { kind: 'when', file, line: 900, column: 10, text: 'carried(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 230 */ { kind: 'if', file, line: 901, column: 8, text: 'not uneven()' },
+  /* 231 */ { kind: 'assign', file, line: 901, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 232 */ { kind: 'when', file, line: 903, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is a recipient' },
+  /* 233 */ { kind: 'when', file, line: 934, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
+  /* 234 */ { kind: 'if', file, line: 936, column: 10, text: 'k.own != {}' },
+  /* 235 */ { kind: 'when', file, line: 941, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
+  /* 236 */ { kind: 'assign', file, line: 943, column: 26, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 237 */ { kind: 'when', file, line: 1036, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
+  /* 238 */ { kind: 'assign', file, line: 1037, column: 5, text: 'sessions[peer].debt := Some(outbox)', field: 'sessions' },
+  /* 239 */ { kind: 'assign', file, line: 1038, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 240 */ { kind: 'when', file, line: 1042, column: 10, text: 'get(sessions, peer) is Some(session) and session.bond == epoch', reason: 'the message belongs to an earlier session' },
+  /* 241 */ { kind: 'when', file, line: 1042, column: 51, text: 'session.bond == epoch', reason: 'the message belongs to an earlier session' },
+  /* 242 */ { kind: 'assign', file, line: 1043, column: 5, text: 'sessions[peer] := session with { life: incarnation, last: last, debt: None }', field: 'sessions' },
+  /* 243 */ { kind: 'when', file, line: 1048, column: 10, text: 'carried(numbered.payload)', reason: 'satellites may not send this payload' },
+  /* 244 */ { kind: 'when', file, line: 1049, column: 10, text: 'get(sessions, peer) is Some(session) and session.life > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 245 */ { kind: 'when', file, line: 1049, column: 51, text: 'session.life > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 246 */ { kind: 'when', file, line: 1060, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == epoch', reason: 'the message belongs to an earlier session' },
+  /* 247 */ { kind: 'when', file, line: 1066, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == epoch', reason: 'the message belongs to an earlier session' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2742,7 +2742,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: 'b1dd9aab9dc245193baf9fa8ace031e7a0626119e5710e61eb77e4c3d5fb1bf1',
+  hash: '9d627f7f9f034e133eec3703571aa5bfc8265c258b7fafc8d1c8f1e957e1da6e',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -49,7 +49,7 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../totem/types.ts'
-import { type RingQuorum, RingQuorumShape } from '../votequorum/votequorum.ts'
+import { type RingQuorum, RingQuorumShape } from '../votequorum/messages.ts'
 
 /**
  * Satellites: nodes outside the ring that take part in process groups (CPG). A satellite has no vote and is in no membership. One ring
@@ -1100,7 +1100,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: 'da662b5b333c1c80a2deb3668448022711db1f5fda97d4d4edfbb651898f2dee',
+  hash: '4656621a80664cc7506b0ca0e2fa4e9a27b8bd95048f5cb16ee9f9bdadd6765e',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

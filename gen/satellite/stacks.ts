@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: 'ebf558880b84c9d7760799a94b755a1f1c61fa3c41a47ee04296c6bc0542a2bf',
+  hash: '3e1b22ffcc919edced2fa612b42814e8432a1851c2356e04f0187645c5f5ab02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -23,7 +23,7 @@ import {
   QuorumChangedShape,
   type QuorumReported,
   QuorumReportedShape,
-} from '../votequorum/votequorum.ts'
+} from '../votequorum/messages.ts'
 
 /**
  * The invariant on the quorum state that a node reports to its clients. Models, simulations and `muster conform` check it.
@@ -164,7 +164,7 @@ export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingStat
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'votequorum/properties',
-  hash: '53394827c78d6a200ed5739839c4aaf8a3c7dcc2a1e26d71e3acdba96e658864',
+  hash: '55c173525dd5a7f872eb07024eaeb3b53a5158f940267050df09b931f776333f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -13,7 +13,6 @@ import {
   get,
   given,
   has,
-  keepPairs,
   keysOf,
   mapValues,
   merge,
@@ -36,8 +35,7 @@ import {
   onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
-import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
   type Activate,
@@ -56,7 +54,6 @@ import {
   type Deliver,
   DeliverShape,
   type Flag,
-  FlagShape,
   type Leave,
   LeaveShape,
   type Multicast,
@@ -67,6 +64,75 @@ import {
   type Ring,
   RingShape,
 } from '../totem/types.ts'
+import {
+  type Answer,
+  type Answered,
+  AnsweredShape,
+  type CancelWaitForAll,
+  CancelWaitForAllShape,
+  type Device,
+  DeviceShape,
+  type ExpectedVotesChanged,
+  ExpectedVotesChangedShape,
+  type GetInfo,
+  GetInfoShape,
+  type GetQuorum,
+  GetQuorumShape,
+  type Info,
+  InfoShape,
+  type NoInfo,
+  NoInfoShape,
+  type NodeListChanged,
+  NodeListChangedShape,
+  type NodeState,
+  type PollDevice,
+  PollDeviceShape,
+  type Promises,
+  PromisesShape,
+  type QuorumChanged,
+  QuorumChangedShape,
+  type QuorumReported,
+  QuorumReportedShape,
+  type RegisterDevice,
+  RegisterDeviceShape,
+  type Reload,
+  ReloadShape,
+  type RenameDevice,
+  RenameDeviceShape,
+  type RingQuorum,
+  RingQuorumShape,
+  type SetDeviceVotes,
+  SetDeviceVotesShape,
+  type SetExpectedVotes,
+  SetExpectedVotesShape,
+  type SetMasterWins,
+  SetMasterWinsShape,
+  type SetNodeVotes,
+  SetNodeVotesShape,
+  SettingsShape,
+  type Settings_,
+  type ShutDown,
+  ShutDownShape,
+  type Speaking,
+  SpeakingShape,
+  type Standing,
+  StandingShape,
+  type TieBreaker,
+  TieBreakerShape,
+  type UnregisterDevice,
+  UnregisterDeviceShape,
+  type VoteCount,
+  VoteCountShape,
+  type VotesReported,
+  VotesReportedShape,
+  deviceFits,
+  deviceFlags,
+  expectedOf,
+  membersOf,
+  nodelistVotes,
+  votesOf,
+  votesOfDevice,
+} from '../votequorum/messages.ts'
 
 /**
  * The quorum provider of corosync 3.1 (votequorum(5)). Each node counts the votes of its ring (one corosync membership) and decides
@@ -99,499 +165,7 @@ import {
  */
 
 const file = 'spec/votequorum/votequorum.mu'
-const { delay, div, int, max, maxOf, min, mod, sum, valueAt } = partialOps(file)
-
-/** auto_tie_breaker and auto_tie_breaker_node. (spec/votequorum/votequorum.mu:33) */
-export type TieBreaker =
-  | Rec & { readonly kind: 'Off' }
-  | Rec & { readonly kind: 'Lowest' }
-  | Rec & { readonly kind: 'Highest' }
-  | Rec & { readonly kind: 'Listed'; readonly _1: List<NodeId> }
-
-/**
- * quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
- * must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
- * together, and each node must have one vote. (spec/votequorum/votequorum.mu:38)
- */
-export type Device = Rec & { readonly votes: number | null; readonly timeout: number; readonly syncTimeout: number }
-
-/**
- * The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
- * (spec/votequorum/votequorum.mu:41)
- */
-export type Settings_ = Rec & {
-  readonly votes: SortedMap<NodeId, number>
-  readonly expectedVotes: number | null
-  readonly twoNode: boolean
-  readonly device: Device | null
-}
-
-/**
- * Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
- * below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
- * wait_for_all is cancelled. (spec/votequorum/votequorum.mu:46)
- */
-export type Promises = 'Manual' | 'Corosync31'
-
-/**
- * A node's record of another node or of itself. Only the votes of members count.
- * (spec/votequorum/votequorum.mu:49)
- */
-export type Standing = Rec & {
-  readonly votes: number
-  readonly expected: number
-  readonly flags: SortedSet<Flag>
-  readonly member: boolean
-}
-
-/** spec/votequorum/votequorum.mu:50 */
-export type NodeState = 'Member' | 'Dead' | 'Departing'
-
-/** A quorum state, with the ring on which it was decided. (spec/votequorum/votequorum.mu:53) */
-export type RingQuorum = Rec & { readonly ring: Ring; readonly members: SortedSet<NodeId>; readonly quorate: boolean }
-
-/** spec/votequorum/votequorum.mu:54 */
-export type VoteCount = Rec & {
-  readonly total: number
-  readonly quorum: number
-  readonly expected: number
-  readonly highestExpected: number
-}
-
-/** spec/votequorum/votequorum.mu:56 */
-export type Request =
-  | 'SetExpected'
-  | 'SetVotes'
-  | 'ReadConfig'
-  | 'Register'
-  | 'Unregister'
-  | 'Rename'
-  | 'Poll'
-  | 'AllowMasterWins'
-
-/**
- * The result of a request. The variants correspond to libvotequorum's cs_error_t.
- * (spec/votequorum/votequorum.mu:58)
- */
-export type Answer =
-  | 'Ok'
-  | 'InvalidParameter'
-  | 'Access'
-  | 'NotExist'
-  | 'NameNotFound'
-  | 'Exists'
-  | 'TryAgain'
-  | 'WrongRing'
-
-/**
- * The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
- * (spec/votequorum/votequorum.mu:61)
- */
-export type QuorumChanged = Rec & {
-  readonly kind: 'QuorumChanged'
-  readonly quorate: boolean
-  readonly members: SortedSet<NodeId>
-  readonly total: number
-  readonly quorum: number
-  readonly expected: number
-}
-
-/**
- * The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
- * synchronisation it still describes the previous ring. (spec/votequorum/votequorum.mu:64)
- */
-export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
-
-/** spec/votequorum/votequorum.mu:65 */
-export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
-
-/**
- * The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
- * being synchronised, which is never quorate. (spec/votequorum/votequorum.mu:68)
- */
-export type VotesReported = Rec & {
-  readonly kind: 'VotesReported'
-  readonly votes: VoteCount
-  readonly nodes: SortedMap<NodeId, NodeState>
-  readonly undecided: RingQuorum | null
-}
-
-/** Notifies the quorum device of a new ring. Its polls must name that ring. (spec/votequorum/votequorum.mu:70) */
-export type NodeListChanged = Rec & {
-  readonly kind: 'NodeListChanged'
-  readonly ring: Ring
-  readonly members: SortedSet<NodeId>
-}
-
-/** spec/votequorum/votequorum.mu:71 */
-export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
-
-/** spec/votequorum/votequorum.mu:72 */
-export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
-
-/**
- * votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
- * (spec/votequorum/votequorum.mu:74)
- */
-export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
-
-/** spec/votequorum/votequorum.mu:75 */
-export type Info = Rec & {
-  readonly kind: 'Info'
-  readonly node: NodeId
-  readonly state: NodeState
-  readonly votes: number
-  readonly expected: number
-  readonly highestExpected: number
-  readonly total: number
-  readonly quorum: number
-  readonly quorate: boolean
-  readonly twoNode: boolean
-  readonly waitForAll: boolean
-  readonly lastManStanding: boolean
-  readonly autoTieBreaker: boolean
-  readonly allowDownscale: boolean
-  readonly flags: SortedSet<Flag>
-  readonly deviceName: string | null
-  readonly deviceVotes: number
-}
-
-/** The answer to `GetInfo` for an unknown node. (spec/votequorum/votequorum.mu:94) */
-export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
-
-/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/votequorum.mu:97) */
-export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
-
-/** spec/votequorum/votequorum.mu:98 */
-export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
-
-/** votequorum_setvotes(3) for node 0, the quorum device. (spec/votequorum/votequorum.mu:100) */
-export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
-
-/** quorum.cancel_wait_for_all. (spec/votequorum/votequorum.mu:102) */
-export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
-
-/**
- * The configuration was read again (corosync-cfgtool -R), here as on every node.
- * (spec/votequorum/votequorum.mu:104)
- */
-export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
-
-/**
- * Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
- * (spec/votequorum/votequorum.mu:106)
- */
-export type ShutDown = Rec & { readonly kind: 'ShutDown' }
-
-/**
- * This signal and the following four are requests from this node's quorum device.
- * (spec/votequorum/votequorum.mu:109)
- */
-export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
-
-/** spec/votequorum/votequorum.mu:110 */
-export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
-
-/** spec/votequorum/votequorum.mu:111 */
-export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
-
-/** spec/votequorum/votequorum.mu:112 */
-export type PollDevice = Rec & {
-  readonly kind: 'PollDevice'
-  readonly name: string
-  readonly castsVote: boolean
-  readonly ring: Ring
-}
-
-/** spec/votequorum/votequorum.mu:113 */
-export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
-
-/**
- * When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
- * membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
- * end of the exchange. (spec/votequorum/votequorum.mu:155)
- */
-export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
-
-export const TieBreakerShape: EnumShape = {
-  kind: 'enum',
-  name: 'TieBreaker',
-  cases: [
-    { name: 'Off', fields: [] },
-    { name: 'Lowest', fields: [] },
-    { name: 'Highest', fields: [] },
-    { name: 'Listed', fields: [{ name: '_1', shape: { kind: 'list', of: { kind: 'node' } } }] },
-  ],
-}
-
-export const DeviceShape: RecordShape = {
-  kind: 'record',
-  name: 'Device',
-  tag: false,
-  fields: [
-    { name: 'votes', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'timeout', shape: { kind: 'duration' } },
-    { name: 'syncTimeout', shape: { kind: 'duration' } },
-  ],
-}
-
-export const SettingsShape: RecordShape = {
-  kind: 'record',
-  name: 'Settings',
-  tag: false,
-  fields: [
-    { name: 'votes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
-    { name: 'expectedVotes', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'twoNode', shape: { kind: 'bool' } },
-    { name: 'device', shape: { kind: 'option', of: DeviceShape } },
-  ],
-}
-
-export const PromisesShape: EnumShape = {
-  kind: 'enum',
-  name: 'Promises',
-  cases: [{ name: 'Manual', fields: [] }, { name: 'Corosync31', fields: [] }],
-}
-
-export const StandingShape: RecordShape = {
-  kind: 'record',
-  name: 'Standing',
-  tag: false,
-  fields: [
-    { name: 'votes', shape: { kind: 'int' } },
-    { name: 'expected', shape: { kind: 'int' } },
-    { name: 'flags', shape: { kind: 'set', of: FlagShape } },
-    { name: 'member', shape: { kind: 'bool' } },
-  ],
-}
-
-export const NodeStateShape: EnumShape = {
-  kind: 'enum',
-  name: 'NodeState',
-  cases: [{ name: 'Member', fields: [] }, { name: 'Dead', fields: [] }, { name: 'Departing', fields: [] }],
-}
-
-export const RingQuorumShape: RecordShape = {
-  kind: 'record',
-  name: 'RingQuorum',
-  tag: false,
-  fields: [
-    { name: 'ring', shape: RingShape },
-    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'quorate', shape: { kind: 'bool' } },
-  ],
-}
-
-export const VoteCountShape: RecordShape = {
-  kind: 'record',
-  name: 'VoteCount',
-  tag: false,
-  fields: [
-    { name: 'total', shape: { kind: 'int' } },
-    { name: 'quorum', shape: { kind: 'int' } },
-    { name: 'expected', shape: { kind: 'int' } },
-    { name: 'highestExpected', shape: { kind: 'int' } },
-  ],
-}
-
-export const RequestShape: EnumShape = {
-  kind: 'enum',
-  name: 'Request',
-  cases: [
-    { name: 'SetExpected', fields: [] },
-    { name: 'SetVotes', fields: [] },
-    { name: 'ReadConfig', fields: [] },
-    { name: 'Register', fields: [] },
-    { name: 'Unregister', fields: [] },
-    { name: 'Rename', fields: [] },
-    { name: 'Poll', fields: [] },
-    { name: 'AllowMasterWins', fields: [] },
-  ],
-}
-
-export const AnswerShape: EnumShape = {
-  kind: 'enum',
-  name: 'Answer',
-  cases: [
-    { name: 'Ok', fields: [] },
-    { name: 'InvalidParameter', fields: [] },
-    { name: 'Access', fields: [] },
-    { name: 'NotExist', fields: [] },
-    { name: 'NameNotFound', fields: [] },
-    { name: 'Exists', fields: [] },
-    { name: 'TryAgain', fields: [] },
-    { name: 'WrongRing', fields: [] },
-  ],
-}
-
-export const QuorumChangedShape: RecordShape = {
-  kind: 'record',
-  name: 'QuorumChanged',
-  tag: true,
-  fields: [
-    { name: 'quorate', shape: { kind: 'bool' } },
-    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'total', shape: { kind: 'int' } },
-    { name: 'quorum', shape: { kind: 'int' } },
-    { name: 'expected', shape: { kind: 'int' } },
-  ],
-}
-
-export const QuorumReportedShape: RecordShape = {
-  kind: 'record',
-  name: 'QuorumReported',
-  tag: true,
-  fields: [{ name: 'verdict', shape: RingQuorumShape }],
-}
-
-export const GetQuorumShape: RecordShape = { kind: 'record', name: 'GetQuorum', tag: true, fields: [] }
-
-export const VotesReportedShape: RecordShape = {
-  kind: 'record',
-  name: 'VotesReported',
-  tag: true,
-  fields: [
-    { name: 'votes', shape: VoteCountShape },
-    { name: 'nodes', shape: { kind: 'map', key: { kind: 'node' }, of: NodeStateShape } },
-    { name: 'undecided', shape: { kind: 'option', of: RingQuorumShape } },
-  ],
-}
-
-export const NodeListChangedShape: RecordShape = {
-  kind: 'record',
-  name: 'NodeListChanged',
-  tag: true,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
-}
-
-export const ExpectedVotesChangedShape: RecordShape = {
-  kind: 'record',
-  name: 'ExpectedVotesChanged',
-  tag: true,
-  fields: [{ name: 'expected', shape: { kind: 'int' } }],
-}
-
-export const AnsweredShape: RecordShape = {
-  kind: 'record',
-  name: 'Answered',
-  tag: true,
-  fields: [{ name: 'request', shape: RequestShape }, { name: 'answer', shape: AnswerShape }],
-}
-
-export const GetInfoShape: RecordShape = {
-  kind: 'record',
-  name: 'GetInfo',
-  tag: true,
-  fields: [{ name: 'about', shape: { kind: 'option', of: { kind: 'node' } } }],
-}
-
-export const InfoShape: RecordShape = {
-  kind: 'record',
-  name: 'Info',
-  tag: true,
-  fields: [
-    { name: 'node', shape: { kind: 'node' } },
-    { name: 'state', shape: NodeStateShape },
-    { name: 'votes', shape: { kind: 'int' } },
-    { name: 'expected', shape: { kind: 'int' } },
-    { name: 'highestExpected', shape: { kind: 'int' } },
-    { name: 'total', shape: { kind: 'int' } },
-    { name: 'quorum', shape: { kind: 'int' } },
-    { name: 'quorate', shape: { kind: 'bool' } },
-    { name: 'twoNode', shape: { kind: 'bool' } },
-    { name: 'waitForAll', shape: { kind: 'bool' } },
-    { name: 'lastManStanding', shape: { kind: 'bool' } },
-    { name: 'autoTieBreaker', shape: { kind: 'bool' } },
-    { name: 'allowDownscale', shape: { kind: 'bool' } },
-    { name: 'flags', shape: { kind: 'set', of: FlagShape } },
-    { name: 'deviceName', shape: { kind: 'option', of: { kind: 'text' } } },
-    { name: 'deviceVotes', shape: { kind: 'int' } },
-  ],
-}
-
-export const NoInfoShape: RecordShape = {
-  kind: 'record',
-  name: 'NoInfo',
-  tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }],
-}
-
-export const SetExpectedVotesShape: RecordShape = {
-  kind: 'record',
-  name: 'SetExpectedVotes',
-  tag: true,
-  fields: [{ name: 'expected', shape: { kind: 'int' } }],
-}
-
-export const SetNodeVotesShape: RecordShape = {
-  kind: 'record',
-  name: 'SetNodeVotes',
-  tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'votes', shape: { kind: 'int' } }],
-}
-
-export const SetDeviceVotesShape: RecordShape = {
-  kind: 'record',
-  name: 'SetDeviceVotes',
-  tag: true,
-  fields: [{ name: 'votes', shape: { kind: 'int' } }],
-}
-
-export const CancelWaitForAllShape: RecordShape = { kind: 'record', name: 'CancelWaitForAll', tag: true, fields: [] }
-
-export const ReloadShape: RecordShape = {
-  kind: 'record',
-  name: 'Reload',
-  tag: true,
-  fields: [{ name: 'settings', shape: SettingsShape }, { name: 'succeeded', shape: { kind: 'bool' } }],
-}
-
-export const ShutDownShape: RecordShape = { kind: 'record', name: 'ShutDown', tag: true, fields: [] }
-
-export const RegisterDeviceShape: RecordShape = {
-  kind: 'record',
-  name: 'RegisterDevice',
-  tag: true,
-  fields: [{ name: 'name', shape: { kind: 'text' } }],
-}
-
-export const UnregisterDeviceShape: RecordShape = {
-  kind: 'record',
-  name: 'UnregisterDevice',
-  tag: true,
-  fields: [{ name: 'name', shape: { kind: 'text' } }],
-}
-
-export const RenameDeviceShape: RecordShape = {
-  kind: 'record',
-  name: 'RenameDevice',
-  tag: true,
-  fields: [{ name: 'old', shape: { kind: 'text' } }, { name: 'new', shape: { kind: 'text' } }],
-}
-
-export const PollDeviceShape: RecordShape = {
-  kind: 'record',
-  name: 'PollDevice',
-  tag: true,
-  fields: [
-    { name: 'name', shape: { kind: 'text' } },
-    { name: 'castsVote', shape: { kind: 'bool' } },
-    { name: 'ring', shape: RingShape },
-  ],
-}
-
-export const SetMasterWinsShape: RecordShape = {
-  kind: 'record',
-  name: 'SetMasterWins',
-  tag: true,
-  fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'allowed', shape: { kind: 'bool' } }],
-}
-
-export const SpeakingShape: EnumShape = {
-  kind: 'enum',
-  name: 'Speaking',
-  cases: [{ name: 'AtOnce', fields: [] }, { name: 'InTurn', fields: [] }, { name: 'Synchronised', fields: [] }],
-}
+const { delay, div, int, max, maxOf, min, mod, valueAt } = partialOps(file)
 
 const shrink$ = maker<Named>('kind')
 const poll$ = maker<Named>('kind')
@@ -642,64 +216,6 @@ const VoteCount$ = maker<VoteCount>('total', 'quorum', 'expected', 'highestExpec
 const Flag$DeviceAlive$DeviceCastsVote = setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])
 const Flag$First$WaitingForAll = setOf<Flag>(['First', 'WaitingForAll'])
 const Flag$First = setOf<Flag>(['First'])
-
-export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
-  ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
-)
-
-/** spec/votequorum/votequorum.mu:117 */
-export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '117:48')
-}
-
-/** spec/votequorum/votequorum.mu:118 */
-export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
-  return nodelistVotes(votes) === size(votes)
-}
-
-/** spec/votequorum/votequorum.mu:120 */
-export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
-  return keepPairs(known, (n, s) => s.member)
-}
-
-/** spec/votequorum/votequorum.mu:121 */
-export function votesOf(known: SortedMap<NodeId, Standing>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '121:47')
-}
-
-/**
- * The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
- * (spec/votequorum/votequorum.mu:124)
- */
-export function votesOfDevice(s: Settings_): number | null {
-  const d = s.device
-  if (d === null) return 0
-  const v = d.votes
-  if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '128:81')) : null
-}
-
-/**
- * Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
- * (spec/votequorum/votequorum.mu:133)
- */
-export function expectedOf(s: Settings_): number {
-  return s.expectedVotes ??
-    int(
-      nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '135:8',
-    )
-}
-
-/**
- * Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
- * (spec/votequorum/votequorum.mu:142)
- */
-export function deviceFits(s: Settings_): boolean {
-  const v = votesOfDevice(s)
-  if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '148:20') >= 2)
-}
 
 export interface VotequorumConfig {
   /** quorum_votes of each node of the nodelist. */
@@ -870,7 +386,7 @@ function react(name: string): Reaction<VotequorumWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/votequorum.mu:404 */
+/** spec/votequorum/votequorum.mu:282 */
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(66, config.promises === 'Corosync31')) {
@@ -878,7 +394,11 @@ function onStart(x: VotequorumWork): void {
   }
   state.known = x.wrote(
     68,
-    put(state.known, self, alter(valueAt(state.known, self, '407:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
+    put(
+      state.known,
+      self,
+      alter(valueAt(state.known, self, '285:5'), { expected: trackedExpected(x, givenOfVotequorum(x)) }),
+    ),
   )
   state.floor = x.wrote(69, mine(x).expected)
   recount(x, false, false)
@@ -886,12 +406,12 @@ function onStart(x: VotequorumWork): void {
 
 /**
  * A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`.
- * (spec/votequorum/votequorum.mu:413)
+ * (spec/votequorum/votequorum.mu:291)
  */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
   if (x.asked(70, !state.syncing)) {
-    conclude(x)
+    saveLastQuorum(x)
   }
   state.syncing = x.wrote(71, true)
   state.heard = x.wrote(72, emptySet<NodeId>())
@@ -920,7 +440,7 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   }
   const lostMembers = size(view) >= state.quorum && size(gone) !== 0
   const breaksTies = config.tieBreaker.kind !== 'Off' && tieBreaker(x).kind !== 'Off'
-  const holdsTieBreaker = breaksTies && size(view) <= state.quorum && isHere(x, state.lowest)
+  const holdsTieBreaker = breaksTies && size(view) <= state.quorum && isMember(x, state.lowest)
   if (x.asked(76, state.standing && (lostMembers || holdsTieBreaker))) {
     x.arm(shrink, config.window)
   }
@@ -933,43 +453,43 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
     awaitDevice(x)
   }
   if (x.asked(82, config.speaking === 'AtOnce')) {
-    introduce(x)
+    sendSyncMessages(x)
   }
 }
 
-/** spec/votequorum/votequorum.mu:438 */
+/** spec/votequorum/votequorum.mu:316 */
 function onSpeak(x: VotequorumWork): void {
   const { config } = x
   if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // this node does not wait for Speak
-  introduce(x)
+  sendSyncMessages(x)
 }
 
-/** spec/votequorum/votequorum.mu:442 */
+/** spec/votequorum/votequorum.mu:320 */
 function onTurn(x: VotequorumWork, { service }: Turn): void {
   if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
-  introduce(x)
+  sendSyncMessages(x)
 }
 
-/** spec/votequorum/votequorum.mu:446 */
+/** spec/votequorum/votequorum.mu:324 */
 function onActivate(x: VotequorumWork, { service }: Activate): void {
   if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
   activate(x)
 }
 
-/** spec/votequorum/votequorum.mu:488 */
+/** spec/votequorum/votequorum.mu:366 */
 function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'NodeInfo') {
     const { about, votes, expected, flags } = payload
     if (about === null) {
-      hearDevice(x, peer, votes)
+      receiveDeviceInfo(x, peer, votes)
     } else {
       if (!x.asked(86, about === peer)) return x.refuse(86) // the message describes another node than its sender
-      hear(x, peer, votes, expected, flags)
+      receiveNodeInfo(x, peer, votes, expected, flags)
       if (x.asked(87, !synchronised(x))) {
         state.heard = x.wrote(88, union(state.heard, setOf<NodeId>([peer])))
       }
-      activateWhenHeard(x)
+      activateWhenComplete(x)
     }
   } else if (payload.kind === 'Reconfigure') {
     const { about: about2, change } = payload
@@ -977,7 +497,7 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   } else if (payload.kind === 'DeviceRegistration') {
     const { name: name2, registers } = payload
     if (x.asked(89, registers)) {
-      hearRegistration(x, peer, name2)
+      receiveRegistration(x, peer, name2)
     } else {
       forgetName(x)
     }
@@ -993,14 +513,14 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
 
 /**
  * The expected votes may not be below the votes present, nor so high that a quorate cluster would lose quorum.
- * (spec/votequorum/votequorum.mu:569)
+ * (spec/votequorum/reconfiguration.mu:36)
  */
 function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
   const { self, state } = x
   const fits = expected > 0 && expected >= total(x) && (!state.quorate || majority(x, expected, true) <= total(x))
   x.emit(Answered$({ kind: 'Answered', request: 'SetExpected', answer: fits ? 'Ok' : 'InvalidParameter' }))
   if (!x.asked(92, fits)) return x.refuse(92) // too few, or too many for a quorate cluster
-  expect(x, expected)
+  setExpected(x, expected)
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({
@@ -1011,14 +531,18 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
   }))
 }
 
-/** The request is refused if the new votes would put quorum out of reach. (spec/votequorum/votequorum.mu:578) */
+/**
+ * The request is refused if the new votes would put quorum out of reach.
+ * (spec/votequorum/reconfiguration.mu:45)
+ */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
-  if (x.asked(93, !heardOf(x, node))) {
+  if (x.asked(93, !isKnown(x, node))) {
     x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: 'NameNotFound' }))
   }
-  if (!x.asked(94, heardOf(x, node))) return x.refuse(94) // no such node was ever a member
-  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '581:39')).votes
+  if (!x.asked(94, isKnown(x, node))) return x.refuse(94) // no such node was ever a member
+  const before2 = (get(state.known, node) ??
+    valueAt(state.departed, node, 'spec/votequorum/reconfiguration.mu:48:39')).votes
   setVotes(x, node, votes)
   const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
@@ -1032,7 +556,7 @@ function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void 
   }))
 }
 
-/** spec/votequorum/votequorum.mu:590 */
+/** spec/votequorum/reconfiguration.mu:57 */
 function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
@@ -1049,11 +573,11 @@ function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:609 */
+/** spec/votequorum/reconfiguration.mu:78 */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
   if (x.asked(101, config.promises === 'Corosync31')) {
-    configureAnew(x)
+    applySettings(x)
   }
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -1067,7 +591,7 @@ function onCancelWaitForAll(x: VotequorumWork): void {
 
 /**
  * A reload may change votes, quorum_votes, expected_votes, two_node and the quorum device (votequorum(5)).
- * (spec/votequorum/votequorum.mu:616)
+ * (spec/votequorum/reconfiguration.mu:85)
  */
 function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
   const { config, state } = x
@@ -1076,8 +600,8 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
     (!state.standing || canBreakTies(x, new2.votes, new2.twoNode))
   x.emit(Answered$({ kind: 'Answered', request: 'ReadConfig', answer: usable ? 'Ok' : 'InvalidParameter' }))
   if (x.asked(102, succeeded && !usable)) {
-    say(x)
-    sayDevice(x)
+    sendNodeInfo(x)
+    sendDeviceInfo(x)
   }
   if (!x.asked(103, usable)) return x.refuse(103) // the previous configuration stays in effect
   const pairs2 = new2.twoNode && !(new2.device !== null && registered(x))
@@ -1087,18 +611,18 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
     new2.device === null ||
       !(pairs2 || state.standing || config.allowDownscale) && tieBreaker(x).kind === 'Off' && deviceFits(new2),
   )
-  configureAnew(x)
+  applySettings(x)
 }
 
 /**
  * Only allow_downscale distinguishes a node that leaves cleanly from one that is lost.
- * (spec/votequorum/votequorum.mu:655)
+ * (spec/votequorum/reconfiguration.mu:125)
  */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
   if (x.asked(106, config.allowDownscale)) {
     setFlag(x, 'Leaving', true)
-    say(x)
+    sendNodeInfo(x)
   } else {
     x.emit(Leave$({ kind: 'Leave' }))
   }
@@ -1106,7 +630,7 @@ function onShutDown(x: VotequorumWork): void {
 
 /**
  * last_man_standing_window has expired. The expected votes fall to the number of members.
- * (spec/votequorum/votequorum.mu:665)
+ * (spec/votequorum/votequorum.mu:422)
  */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
@@ -1114,7 +638,7 @@ function onShrink(x: VotequorumWork): void {
   recount(x, true, true)
 }
 
-/** All nodes share one device name: the first that is registered. (spec/votequorum/votequorum.mu:695) */
+/** All nodes share one device name: the first that is registered. (spec/votequorum/device.mu:35) */
 function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
   const { state } = x
   const answer: Answer = (!state.operable
@@ -1135,7 +659,7 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
   }
 }
 
-/** spec/votequorum/votequorum.mu:726 */
+/** spec/votequorum/device.mu:66 */
 function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
   const { self, state } = x
   const answer: Answer = (!registered(x)
@@ -1146,17 +670,23 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   x.cancel(poll)
   state.known = x.wrote(
     111,
-    put(state.known, self, alter(valueAt(state.known, self, '731:5'), { flags: without(mine(x).flags, deviceFlags) })),
+    put(
+      state.known,
+      self,
+      alter(valueAt(state.known, self, 'spec/votequorum/device.mu:71:5'), {
+        flags: without(mine(x).flags, deviceFlags),
+      }),
+    ),
   )
-  say(x)
+  sendNodeInfo(x)
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: DeviceRegistration$({ kind: 'DeviceRegistration', name: name2, registers: false }),
   }))
-  noLongerAwait(x)
+  endDeviceWait(x)
 }
 
-/** spec/votequorum/votequorum.mu:740 */
+/** spec/votequorum/device.mu:81 */
 function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
   const { state } = x
   const answer: Answer = (!registered(x)
@@ -1169,7 +699,7 @@ function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): vo
 
 /**
  * A poll counts only if it names the current ring, which shows that the device has seen this membership.
- * (spec/votequorum/votequorum.mu:749)
+ * (spec/votequorum/device.mu:90)
  */
 function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
   const { state } = x
@@ -1183,13 +713,13 @@ function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs 
   setFlag(x, 'DeviceAlive', true)
   setFlag(x, 'DeviceCastsVote', castsVote)
   if (x.asked(115, !same(mine(x).flags, old))) {
-    say(x)
+    sendNodeInfo(x)
   }
   expectPoll(x, given(state.settings.device, it => it === null ? 10000 : it.timeout))
-  noLongerAwait(x)
+  endDeviceWait(x)
 }
 
-/** spec/votequorum/votequorum.mu:770 */
+/** spec/votequorum/device.mu:112 */
 function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
   const { state } = x
   const answer = refusal(x, name2)
@@ -1198,12 +728,12 @@ function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterW
   const old = mine(x).flags
   setFlag(x, 'DeviceMasterWins', allowed)
   if (x.asked(117, !same(mine(x).flags, old))) {
-    say(x)
+    sendNodeInfo(x)
   }
   state.masterWins = x.wrote(118, allowed)
 }
 
-/** The device did not poll in time, so its vote no longer counts. (spec/votequorum/votequorum.mu:781) */
+/** The device did not poll in time, so its vote no longer counts. (spec/votequorum/device.mu:123) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
   if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // the device is not alive
@@ -1212,14 +742,16 @@ function onPoll(x: VotequorumWork): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '783:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
+      alter(valueAt(state.known, self, 'spec/votequorum/device.mu:125:5'), {
+        flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote),
+      }),
     ),
   )
-  say(x)
-  noLongerAwait(x)
+  sendNodeInfo(x)
+  endDeviceWait(x)
 }
 
-/** spec/votequorum/votequorum.mu:788 */
+/** spec/votequorum/status.mu:6 */
 function onGetQuorum(x: VotequorumWork): void {
   const { state } = x
   report(x)
@@ -1231,12 +763,12 @@ function onGetQuorum(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:796 */
+/** spec/votequorum/status.mu:15 */
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
-  if (x.asked(121, heardOf(x, node))) {
-    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '799:40'))
+  if (x.asked(121, isKnown(x, node))) {
+    reportInfo(x, node, get(state.known, node) ?? valueAt(state.departed, node, 'spec/votequorum/status.mu:18:44'))
   } else {
     x.emit(NoInfo$({ kind: 'NoInfo', node }))
   }
@@ -1244,13 +776,13 @@ function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
 
 /**
  * Recomputes quorum after a change of votes, members or expected votes. With `byCount`, the expected votes become the number of
- * voters present, as last_man_standing and allow_downscale require. (spec/votequorum/votequorum.mu:335)
+ * voters present, as last_man_standing and allow_downscale require. (spec/votequorum/votequorum.mu:213)
  */
 function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
   const { config, self, state } = x
-  const all = int(votesOf(state.known) + state.deviceVotes, '336:15')
+  const all = int(votesOf(state.known) + state.deviceVotes, '214:15')
   if (x.asked(0, all > mine(x).expected)) {
-    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '338:7'), { expected: all })))
+    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '216:7'), { expected: all })))
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: all }))
   }
   if (x.asked(2, tracks(x))) {
@@ -1260,52 +792,52 @@ function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void 
   const least2: number = config.allowDownscale ? Math.max(state.floor, count) : count
   state.quorum = x.wrote(4, kept(x, majority(x, byCount && count > 0 ? least2 : highestExpected(x), mayShrink)))
   if (x.asked(5, byCount && count > 0)) {
-    expect(x, config.promises === 'Corosync31' ? count : least2)
+    setExpected(x, config.promises === 'Corosync31' ? count : least2)
   }
-  judge(x)
+  updateQuorum(x)
 }
 
-/** spec/votequorum/votequorum.mu:349 */
-function expect(x: VotequorumWork, votes: number): void {
+/** spec/votequorum/votequorum.mu:227 */
+function setExpected(x: VotequorumWork, votes: number): void {
   const { state } = x
   state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
 }
 
 /**
  * Decides whether this node is quorate, and announces a change unless a synchronisation is in progress.
- * (spec/votequorum/votequorum.mu:354)
+ * (spec/votequorum/votequorum.mu:232)
  */
-function judge(x: VotequorumWork): void {
+function updateQuorum(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(7, waits(x) && state.waiting)) {
     if (!x.asked(8, total(x) === mine(x).expected)) return // waiting for all cluster members
-    wait(x, false)
+    setWaiting(x, false)
   }
   const enough = state.quorum <= total(x)
   if (x.asked(9, enough && config.tieBreaker.kind !== 'Off')) {
-    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '361:22'))
-    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '362:23'))
+    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '239:22'))
+    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '240:23'))
   }
   const now = enough || tieBroken(x) || masterHere(x)
   const changed = now !== state.quorate
   state.quorate = x.wrote(12, now)
   setFlag(x, 'Quorate', now)
   if (x.asked(13, waits(x))) {
-    wait(x, !now)
+    setWaiting(x, !now)
   }
   if (x.asked(14, changed && !state.syncing)) {
     announce(x)
   }
 }
 
-/** spec/votequorum/votequorum.mu:372 */
-function wait(x: VotequorumWork, still: boolean): void {
+/** spec/votequorum/votequorum.mu:250 */
+function setWaiting(x: VotequorumWork, still: boolean): void {
   const { state } = x
   state.waiting = x.wrote(15, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
-/** spec/votequorum/votequorum.mu:377 */
+/** spec/votequorum/votequorum.mu:255 */
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
@@ -1313,14 +845,14 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '378:5'), {
+      alter(valueAt(state.known, self, '256:5'), {
         flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
       }),
     ),
   )
 }
 
-/** spec/votequorum/votequorum.mu:381 */
+/** spec/votequorum/votequorum.mu:259 */
 function announce(x: VotequorumWork): void {
   const { state } = x
   x.emit(QuorumChanged$({
@@ -1334,7 +866,7 @@ function announce(x: VotequorumWork): void {
   report(x)
 }
 
-/** spec/votequorum/votequorum.mu:386 */
+/** spec/votequorum/votequorum.mu:264 */
 function report(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
@@ -1348,19 +880,19 @@ function report(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:394 */
-function conclude(x: VotequorumWork): void {
+/** spec/votequorum/votequorum.mu:272 */
+function saveLastQuorum(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
   state.concluded = x.wrote(18, RingQuorum$({ ring: state.ring, members: state.current, quorate: isQuorate }))
   state.concludedVotes = x.wrote(19, voteCount(x))
 }
 
-/** spec/votequorum/votequorum.mu:453 */
-function introduce(x: VotequorumWork): void {
+/** spec/votequorum/votequorum.mu:331 */
+function sendSyncMessages(x: VotequorumWork): void {
   const { state } = x
-  say(x)
-  sayDevice(x)
+  sendNodeInfo(x)
+  sendDeviceInfo(x)
   const name2 = state.deviceName
   if (name2 === null) {
     // no device is known by name
@@ -1373,8 +905,8 @@ function introduce(x: VotequorumWork): void {
   x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
 }
 
-/** spec/votequorum/votequorum.mu:463 */
-function say(x: VotequorumWork): void {
+/** spec/votequorum/votequorum.mu:341 */
+function sendNodeInfo(x: VotequorumWork): void {
   const { self } = x
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -1388,8 +920,8 @@ function say(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:468 */
-function sayDevice(x: VotequorumWork): void {
+/** spec/votequorum/votequorum.mu:346 */
+function sendDeviceInfo(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
     x.emit(Multicast$({
@@ -1405,7 +937,7 @@ function sayDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:474 */
+/** spec/votequorum/votequorum.mu:352 */
 function activate(x: VotequorumWork): void {
   const { self, state } = x
   recount(x, false, false)
@@ -1420,9 +952,9 @@ function activate(x: VotequorumWork): void {
 
 /**
  * Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered.
- * (spec/votequorum/votequorum.mu:482)
+ * (spec/votequorum/votequorum.mu:360)
  */
-function activateWhenHeard(x: VotequorumWork): void {
+function activateWhenComplete(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(24, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
     activate(x)
@@ -1431,15 +963,21 @@ function activateWhenHeard(x: VotequorumWork): void {
 
 /**
  * Records a member's `NodeInfo`. An inquorate node adopts the expected votes of a quorate one.
- * (spec/votequorum/votequorum.mu:511)
+ * (spec/votequorum/votequorum.mu:389)
  */
-function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, flags: SortedSet<Flag>): void {
+function receiveNodeInfo(
+  x: VotequorumWork,
+  peer: NodeId,
+  votes: number,
+  expected: number,
+  flags: SortedSet<Flag>,
+): void {
   const { self, state } = x
   const old = get(state.known, peer)
   const leaves = has(flags, 'Leaving')
   const adopts = !state.quorate && has(flags, 'Quorate')
   if (x.asked(25, adopts)) {
-    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '515:17'), { expected })))
+    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '393:17'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
   state.known = x.wrote(27, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
@@ -1451,9 +989,9 @@ function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, 
   if (x.asked(31, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
     recount(x, adopts || leaves, leaves)
   }
-  const peerFlags = valueAt(state.known, peer, '526:21').flags
+  const peerFlags = valueAt(state.known, peer, '404:21').flags
   if (x.asked(32, waits(x) && has(peerFlags, 'Quorate') && !has(peerFlags, 'WaitingForAll'))) {
-    wait(x, false)
+    setWaiting(x, false)
   }
   if (x.asked(33, peer === self && leaves)) {
     x.emit(Leave$({ kind: 'Leave' }))
@@ -1462,12 +1000,12 @@ function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, 
 
 /**
  * Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one.
- * (spec/votequorum/votequorum.mu:532)
+ * (spec/votequorum/votequorum.mu:410)
  */
-function hearDevice(x: VotequorumWork, peer: NodeId, votes: number): void {
+function receiveDeviceInfo(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
   if (!x.asked(34, has(keysOf(state.known), peer))) return // the node is unknown
-  const adopts = !state.quorate && has(valueAt(state.known, peer, '534:45').flags, 'Quorate')
+  const adopts = !state.quorate && has(valueAt(state.known, peer, '412:45').flags, 'Quorate')
   const now: number = adopts ? votes : Math.max(state.deviceVotes, votes)
   if (!x.asked(35, now !== state.deviceVotes)) return // nothing new
   state.deviceVotes = x.wrote(36, now)
@@ -1476,14 +1014,14 @@ function hearDevice(x: VotequorumWork, peer: NodeId, votes: number): void {
 
 /**
  * Applies a delivered `Reconfigure`. Every member does so, including the sender.
- * (spec/votequorum/votequorum.mu:542)
+ * (spec/votequorum/reconfiguration.mu:9)
  */
 function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
   const { self, state } = x
   if (change.kind === 'ExpectedVotes') {
     const { votes } = change
     if (x.asked(37, votes > 0)) {
-      expect(x, votes)
+      setExpected(x, votes)
     }
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: mine(x).expected }))
     state.floor = x.wrote(38, votes)
@@ -1493,7 +1031,9 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
         put(
           state.known,
           self,
-          alter(valueAt(state.known, self, '548:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
+          alter(valueAt(state.known, self, 'spec/votequorum/reconfiguration.mu:15:23'), {
+            expected: Math.max(mine(x).expected, state.barrier),
+          }),
         ),
       )
     }
@@ -1503,31 +1043,41 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
     if (about === null) {
       state.deviceVotes = x.wrote(41, votes2)
     } else {
-      if (!x.asked(42, heardOf(x, about))) return // the node is unknown
+      if (!x.asked(42, isKnown(x, about))) return // the node is unknown
       setVotes(x, about, votes2)
     }
     recount(x, true, false)
   } else {
-    wait(x, false)
+    setWaiting(x, false)
     recount(x, false, false)
   }
 }
 
-/** spec/votequorum/votequorum.mu:605 */
+/** spec/votequorum/reconfiguration.mu:74 */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
   if (x.asked(43, has(keysOf(state.known), node))) {
-    state.known = x.wrote(44, put(state.known, node, alter(valueAt(state.known, node, '606:30'), { votes })))
+    state.known = x.wrote(
+      44,
+      put(state.known, node, alter(valueAt(state.known, node, 'spec/votequorum/reconfiguration.mu:75:30'), { votes })),
+    )
   } else {
-    state.departed = x.wrote(45, put(state.departed, node, alter(valueAt(state.departed, node, '606:66'), { votes })))
+    state.departed = x.wrote(
+      45,
+      put(
+        state.departed,
+        node,
+        alter(valueAt(state.departed, node, 'spec/votequorum/reconfiguration.mu:75:66'), { votes }),
+      ),
+    )
   }
 }
 
 /**
  * Applies `settings` and multicasts the result. This overrides the votes and expected votes that operators have set.
- * (spec/votequorum/votequorum.mu:637)
+ * (spec/votequorum/reconfiguration.mu:107)
  */
-function configureAnew(x: VotequorumWork): void {
+function applySettings(x: VotequorumWork): void {
   const { self, state } = x
   const old = mine(x)
   state.known = x.wrote(
@@ -1535,16 +1085,16 @@ function configureAnew(x: VotequorumWork): void {
     put(
       state.known,
       self,
-      alter(old, { votes: ownVotes(x, state.settings.votes), expected: tracked(x, state.settings) }),
+      alter(old, { votes: ownVotes(x, state.settings.votes), expected: trackedExpected(x, state.settings) }),
     ),
   )
   state.floor = x.wrote(47, mine(x).expected)
   state.deviceVotes = x.wrote(48, votesOfDevice(state.settings) ?? state.deviceVotes)
   if (x.asked(49, !waits(x))) {
-    wait(x, false)
+    setWaiting(x, false)
   }
-  say(x)
-  sayDevice(x)
+  sendNodeInfo(x)
+  sendDeviceInfo(x)
   if (x.asked(50, mine(x).votes !== old.votes)) {
     x.emit(Multicast$({
       kind: 'Multicast',
@@ -1569,7 +1119,7 @@ function configureAnew(x: VotequorumWork): void {
 
 /**
  * Delays the activation of the ring until the device has polled on it or timed out.
- * (spec/votequorum/votequorum.mu:671)
+ * (spec/votequorum/device.mu:10)
  */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
@@ -1580,19 +1130,19 @@ function awaitDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:681 */
-function noLongerAwait(x: VotequorumWork): void {
+/** spec/votequorum/device.mu:21 */
+function endDeviceWait(x: VotequorumWork): void {
   const { state } = x
   if (!x.asked(54, state.awaited)) return // nothing waits for the device
   state.awaited = x.wrote(55, false)
   if (x.asked(56, synchronised(x))) {
     x.emit(Release$({ kind: 'Release', service: 5 }))
   }
-  activateWhenHeard(x)
+  activateWhenComplete(x)
 }
 
-/** spec/votequorum/votequorum.mu:710 */
-function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
+/** spec/votequorum/device.mu:50 */
+function receiveRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
   if (!x.asked(57, name2 !== '')) return // the device has no name
   // this is the node's own repetition for a new ring
@@ -1602,15 +1152,15 @@ function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void 
   state.registering = x.wrote(61, null)
   if (x.asked(62, state.deviceName === name2)) {
     setFlag(x, 'DeviceRegistered', true)
-    sayDevice(x)
-    say(x)
+    sendDeviceInfo(x)
+    sendNodeInfo(x)
     x.emit(Answered$({ kind: 'Answered', request: 'Register', answer: 'Ok' }))
   } else {
     x.emit(Answered$({ kind: 'Answered', request: 'Register', answer: 'Exists' }))
   }
 }
 
-/** spec/votequorum/votequorum.mu:736 */
+/** spec/votequorum/device.mu:77 */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
@@ -1618,16 +1168,16 @@ function forgetName(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:766 */
+/** spec/votequorum/device.mu:108 */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
   if (x.asked(65, !config.steadyDevice)) {
-    x.arm(poll, delay(within2, '767:34'))
+    x.arm(poll, delay(within2, 'spec/votequorum/device.mu:109:34'))
   }
 }
 
-/** spec/votequorum/votequorum.mu:806 */
-function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
+/** spec/votequorum/status.mu:27 */
+function reportInfo(x: VotequorumWork, node: NodeId, s: Standing): void {
   const { config, state } = x
   x.emit(Info$({
     kind: 'Info',
@@ -1636,7 +1186,10 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
     votes: s.votes,
     expected: s.expected,
     highestExpected: highestExpected(x),
-    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '813:14'),
+    total: int(
+      votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0),
+      'spec/votequorum/status.mu:34:14',
+    ),
     quorum: state.quorum,
     quorate: state.quorate,
     twoNode: pair(x),
@@ -1650,7 +1203,7 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:250 */
+/** spec/votequorum/votequorum.mu:128 */
 function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   return Settings$({
     votes: config.votes,
@@ -1660,12 +1213,12 @@ function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   })
 }
 
-/** spec/votequorum/votequorum.mu:253 */
+/** spec/votequorum/votequorum.mu:131 */
 function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
   return config.waitForAll ?? twoNode
 }
 
-/** spec/votequorum/votequorum.mu:254 */
+/** spec/votequorum/votequorum.mu:132 */
 function waits(x: VotequorumReading): boolean {
   const { state } = x
   return waitsWith(x, state.settings.twoNode)
@@ -1673,7 +1226,7 @@ function waits(x: VotequorumReading): boolean {
 
 /**
  * Whether two_node is in effect. A tie-breaker disables it, but not the wait_for_all that it implies.
- * (spec/votequorum/votequorum.mu:256)
+ * (spec/votequorum/votequorum.mu:134)
  */
 function pair({ config, state }: VotequorumReading): boolean {
   return state.settings.twoNode && config.tieBreaker.kind === 'Off'
@@ -1681,38 +1234,38 @@ function pair({ config, state }: VotequorumReading): boolean {
 
 /**
  * With an odd number of votes, a tie-breaker is disabled unless wait_for_all is set.
- * (spec/votequorum/votequorum.mu:258)
+ * (spec/votequorum/votequorum.mu:136)
  */
 function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
   const { config } = x
-  return mod(nodelistVotes(votes), 2, '259:8') === 1 && !waitsWith(x, twoNode)
+  return mod(nodelistVotes(votes), 2, '137:8') === 1 && !waitsWith(x, twoNode)
     ? Off$({ kind: 'Off' })
     : config.tieBreaker
 }
 
-/** spec/votequorum/votequorum.mu:260 */
+/** spec/votequorum/votequorum.mu:138 */
 function tieBreaker(x: VotequorumReading): TieBreaker {
   const { state } = x
   return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
 }
 
-/** spec/votequorum/votequorum.mu:261 */
+/** spec/votequorum/votequorum.mu:139 */
 function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
   const { config } = x
   return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
 }
 
-/** allow_downscale implies expected_votes_tracking. (spec/votequorum/votequorum.mu:264) */
+/** allow_downscale implies expected_votes_tracking. (spec/votequorum/votequorum.mu:142) */
 function tracks({ config }: VotequorumGiven): boolean {
   return config.expectedVotesTracking || config.allowDownscale
 }
 
-/** spec/votequorum/votequorum.mu:266 */
+/** spec/votequorum/votequorum.mu:144 */
 function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
   return get(votes, self) ?? config.ownVotes
 }
 
-/** spec/votequorum/votequorum.mu:268 */
+/** spec/votequorum/votequorum.mu:146 */
 function newcomer(x: VotequorumGiven): Standing {
   const { config } = x
   return Standing$({
@@ -1726,9 +1279,9 @@ function newcomer(x: VotequorumGiven): Standing {
 /**
  * The expected votes under expected_votes_tracking. In votequorum(5) the stored value is a lower bound. corosync uses it instead of
  * quorum.expected_votes, even if that is higher, and counts only the nodelist if no value is stored.
- * (spec/votequorum/votequorum.mu:278)
+ * (spec/votequorum/votequorum.mu:156)
  */
-function tracked(x: VotequorumReading, s: Settings_): number {
+function trackedExpected(x: VotequorumReading, s: Settings_): number {
   const { config, state } = x
   return !tracks(x)
     ? expectedOf(s)
@@ -1737,42 +1290,42 @@ function tracked(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-/** spec/votequorum/votequorum.mu:286 */
+/** spec/votequorum/votequorum.mu:164 */
 function mine({ self, state }: VotequorumReading): Standing {
-  return valueAt(state.known, self, '286:25')
+  return valueAt(state.known, self, '164:27')
 }
 
-/** spec/votequorum/votequorum.mu:287 */
+/** spec/votequorum/votequorum.mu:165 */
 function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
   return membersOf(state.known)
 }
 
 /**
  * The votes of the members, plus those of the device if it grants them to this node.
- * (spec/votequorum/votequorum.mu:289)
+ * (spec/votequorum/votequorum.mu:167)
  */
 function total(x: VotequorumReading): number {
   const { state } = x
-  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '289:21')
+  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '167:21')
 }
 
-/** The value that corosync-quorumtool shows as "Highest expected". (spec/votequorum/votequorum.mu:291) */
+/** The value that corosync-quorumtool shows as "Highest expected". (spec/votequorum/votequorum.mu:169) */
 function highestExpected(x: VotequorumReading): number {
-  return maxOf(members(x).values, s => s.expected, [0], '291:31')
+  return maxOf(members(x).values, s => s.expected, [0], '169:31')
 }
 
-/** spec/votequorum/votequorum.mu:292 */
+/** spec/votequorum/votequorum.mu:170 */
 function registered(x: VotequorumReading): boolean {
   return has(mine(x).flags, 'DeviceRegistered')
 }
 
 /**
  * The votes needed for quorum: a strict majority of `most` or of the votes present, whichever is higher. The result is below the
- * current quorum only with `mayShrink`, or with two_node. (spec/votequorum/votequorum.mu:296)
+ * current quorum only with `mayShrink`, or with two_node. (spec/votequorum/votequorum.mu:174)
  */
 function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
   const { state } = x
-  const needed = Math.max(div(int(most + 2, '297:23'), 2, '297:22'), div(int(total(x) + 2, '297:41'), 2, '297:40'))
+  const needed = Math.max(div(int(most + 2, '175:23'), 2, '175:22'), div(int(total(x) + 2, '175:41'), 2, '175:40'))
   const here = size(members(x)) + (has(mine(x).flags, 'DeviceCastsVote') ? 1 : 0)
   if (pair(x) && here <= 2) {
     return 1
@@ -1780,45 +1333,45 @@ function majority(x: VotequorumReading, most: number, mayShrink: boolean): numbe
   return mayShrink ? needed : Math.max(state.quorum, needed)
 }
 
-/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:304) */
+/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:182) */
 function kept({ config }: VotequorumGiven, needed: number): number {
-  return config.promises === 'Corosync31' ? mod(needed, 256, '304:69') : needed
+  return config.promises === 'Corosync31' ? mod(needed, 256, '182:69') : needed
 }
 
 /**
  * Whether auto_tie_breaker grants quorum: half of the expected votes are present, the nodes that left are too few for quorum, and
- * the tie-breaker selects this partition. (spec/votequorum/votequorum.mu:308)
+ * the tie-breaker selects this partition. (spec/votequorum/votequorum.mu:186)
  */
 function tieBroken(x: VotequorumReading): boolean {
   const { config, state } = x
   return config.tieBreaker.kind !== 'Off' &&
-    total(x) === div(mine(x).expected, 2, '310:22') &&
+    total(x) === div(mine(x).expected, 2, '188:22') &&
     size(state.previous) - size(state.current) < state.quorum &&
     tieBreakerHere(x)
 }
 
-/** spec/votequorum/votequorum.mu:314 */
+/** spec/votequorum/votequorum.mu:192 */
 function tieBreakerHere(x: VotequorumReading): boolean {
   const { state } = x
   const it = tieBreaker(x)
   if (it.kind === 'Off') return false
-  if (it.kind === 'Lowest') return isHere(x, state.lowest)
-  if (it.kind === 'Highest') return isHere(x, state.highest)
+  if (it.kind === 'Lowest') return isMember(x, state.lowest)
+  if (it.kind === 'Highest') return isMember(x, state.highest)
   const { _1: order } = it
   const chosen = first(new List<NodeId>(order.items.filter(n => has(state.current, n))))
   if (chosen === null) return false
   return !before(order, chosen).items.some(n2 => has(state.previous, n2))
 }
 
-/** spec/votequorum/votequorum.mu:324 */
-function isHere(x: VotequorumReading, n: NodeId | null): boolean {
+/** spec/votequorum/votequorum.mu:202 */
+function isMember(x: VotequorumReading, n: NodeId | null): boolean {
   if (n === null) return false
   return has(members(x), n)
 }
 
 /**
  * master_wins: the partition is quorate if a member with master_wins has the device's vote.
- * (spec/votequorum/votequorum.mu:330)
+ * (spec/votequorum/votequorum.mu:208)
  */
 function masterHere(x: VotequorumReading): boolean {
   const { state } = x
@@ -1826,7 +1379,7 @@ function masterHere(x: VotequorumReading): boolean {
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
-/** spec/votequorum/votequorum.mu:399 */
+/** spec/votequorum/votequorum.mu:277 */
 function voteCount(x: VotequorumReading): VoteCount {
   const { state } = x
   return VoteCount$({
@@ -1837,23 +1390,23 @@ function voteCount(x: VotequorumReading): VoteCount {
   })
 }
 
-/** spec/votequorum/votequorum.mu:451 */
+/** spec/votequorum/votequorum.mu:329 */
 function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
 
-/** spec/votequorum/votequorum.mu:600 */
+/** spec/votequorum/reconfiguration.mu:67 */
 function keepsQuorumInReach(x: VotequorumReading, votes: number): boolean {
   const needed = majority(x, highestExpected(x), true)
-  return votes >= 0 && needed >= div(total(x), 2, '602:37') && needed <= total(x)
+  return votes >= 0 && needed >= div(total(x), 2, 'spec/votequorum/reconfiguration.mu:69:37') && needed <= total(x)
 }
 
-/** spec/votequorum/votequorum.mu:604 */
-function heardOf({ state }: VotequorumReading, node: NodeId): boolean {
+/** spec/votequorum/reconfiguration.mu:72 */
+function isKnown({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
 
-/** spec/votequorum/votequorum.mu:688 */
+/** spec/votequorum/device.mu:28 */
 function refusal(x: VotequorumReading, name2: string): Answer {
   const { state } = x
   return !state.operable
@@ -1861,7 +1414,7 @@ function refusal(x: VotequorumReading, name2: string): Answer {
     : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
 }
 
-/** spec/votequorum/votequorum.mu:804 */
+/** spec/votequorum/status.mu:24 */
 function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
   return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
@@ -1951,128 +1504,128 @@ const settings: Settings<VotequorumConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 337, column: 8, text: 'all > mine().expected' },
-  /* 1 */ { kind: 'assign', file, line: 338, column: 7, text: 'known[self].expected := all', field: 'known' },
-  /* 2 */ { kind: 'if', file, line: 341, column: 8, text: 'tracks()' },
-  /* 3 */ { kind: 'assign', file, line: 341, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
-  /* 4 */ { kind: 'assign', file, line: 344, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
-  /* 5 */ { kind: 'if', file, line: 345, column: 8, text: 'byCount and count > 0' },
-  /* 6 */ { kind: 'assign', file, line: 350, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
-  /* 7 */ { kind: 'if', file, line: 355, column: 8, text: 'waits() and waiting' },
-  /* 8 */ { kind: 'when', file, line: 356, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
-  /* 9 */ { kind: 'if', file, line: 360, column: 8, text: 'enough and not config.tieBreaker is Off' },
-  /* 10 */ { kind: 'assign', file, line: 361, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
-  /* 11 */ { kind: 'assign', file, line: 362, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 366, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 13 */ { kind: 'if', file, line: 368, column: 8, text: 'waits()' },
-  /* 14 */ { kind: 'if', file, line: 369, column: 8, text: 'changed and not syncing' },
-  /* 15 */ { kind: 'assign', file, line: 373, column: 5, text: 'waiting := still', field: 'waiting' },
-  /* 16 */ { kind: 'assign', file, line: 378, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 17 */ { kind: 'if', file, line: 388, column: 8, text: 'syncing' },
-  /* 18 */ { kind: 'assign', file, line: 396, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
-  /* 19 */ { kind: 'assign', file, line: 397, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
-  /* 20 */ { kind: 'if', file, line: 469, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 21 */ { kind: 'assign', file, line: 476, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 22 */ { kind: 'assign', file, line: 477, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
-  /* 23 */ { kind: 'assign', file, line: 478, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
-  /* 24 */ { kind: 'if', file, line: 483, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 25 */ { kind: 'if', file, line: 515, column: 8, text: 'adopts' },
-  /* 26 */ { kind: 'assign', file, line: 515, column: 17, text: 'known[self].expected := expected', field: 'known' },
-  /* 27 */ { kind: 'assign', file, line: 517, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 28 */ { kind: 'assign', file, line: 518, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 29 */ { kind: 'if', file, line: 519, column: 8, text: 'votes > 1' },
-  /* 30 */ { kind: 'assign', file, line: 520, column: 7, text: 'standing := false', field: 'standing' },
-  /* 31 */ { kind: 'if', file, line: 523, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 32 */ { kind: 'if', file, line: 527, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
-  /* 33 */ { kind: 'if', file, line: 528, column: 8, text: 'peer == self and leaves' },
-  /* 34 */ { kind: 'when', file, line: 533, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
-  /* 35 */ { kind: 'when', file, line: 536, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 36 */ { kind: 'assign', file, line: 537, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
-  /* 37 */ { kind: 'if', file, line: 545, column: 12, text: 'votes > 0' },
-  /* 38 */ { kind: 'assign', file, line: 547, column: 9, text: 'floor := votes', field: 'floor' },
-  /* 39 */ { kind: 'if', file, line: 548, column: 12, text: 'tracks()' },
-  /* 40 */ { kind: 'assign', file, line: 548, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
-  /* 41 */ { kind: 'assign', file, line: 553, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 42 */ { kind: 'when', file, line: 555, column: 18, text: 'heardOf(node)', reason: 'the node is unknown' },
-  /* 43 */ { kind: 'if', file, line: 606, column: 8, text: 'node in keys(known)' },
-  /* 44 */ { kind: 'assign', file, line: 606, column: 30, text: 'known[node].votes := votes', field: 'known' },
-  /* 45 */ { kind: 'assign', file, line: 606, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
-  /* 46 */ { kind: 'assign', file, line: 639, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
-  /* 47 */ { kind: 'assign', file, line: 640, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 48 */ { kind: 'assign', file, line: 641, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
-  /* 49 */ { kind: 'if', file, line: 643, column: 8, text: 'not waits()' },
-  /* 50 */ { kind: 'if', file, line: 646, column: 8, text: 'mine().votes != old.votes' },
-  /* 51 */ { kind: 'if', file, line: 649, column: 8, text: 'mine().expected != old.expected' },
-  /* 52 */ { kind: 'assign', file, line: 672, column: 5, text: 'awaited := true', field: 'awaited' },
-  /* 53 */ { kind: 'if', file, line: 679, column: 8, text: 'synchronised()' },
-  /* 54 */ { kind: 'when', file, line: 682, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
-  /* 55 */ { kind: 'assign', file, line: 683, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 56 */ { kind: 'if', file, line: 684, column: 8, text: 'synchronised()' },
-  /* 57 */ { kind: 'when', file, line: 711, column: 10, text: 'name != ""', reason: 'the device has no name' },
-  /* 58 */ { kind: 'when', file, line: 712, column: 10, text: 'peer != self or registering is Some(_)', reason: 'this is the node\'s own repetition for a new ring' },
-  /* 59 */ { kind: 'assign', file, line: 713, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
-  /* 60 */ { kind: 'when', file, line: 714, column: 10, text: 'peer == self', reason: 'another node registered the device' },
-  /* 61 */ { kind: 'assign', file, line: 715, column: 5, text: 'registering := None', field: 'registering' },
-  /* 62 */ { kind: 'if', file, line: 716, column: 8, text: 'deviceName == Some(name)' },
-  /* 63 */ { kind: 'if', file, line: 737, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
-  /* 64 */ { kind: 'assign', file, line: 737, column: 60, text: 'deviceName := None', field: 'deviceName' },
-  /* 65 */ { kind: 'if', file, line: 767, column: 8, text: 'not config.steadyDevice' },
-  /* 66 */ { kind: 'if', file, line: 406, column: 8, text: 'config.promises is Corosync31' },
-  /* 67 */ { kind: 'assign', file, line: 406, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 68 */ { kind: 'assign', file, line: 407, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
-  /* 69 */ { kind: 'assign', file, line: 408, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 70 */ { kind: 'if', file, line: 414, column: 8, text: 'not syncing' },
-  /* 71 */ { kind: 'assign', file, line: 415, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 72 */ { kind: 'assign', file, line: 416, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 73 */ { kind: 'assign', file, line: 419, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 74 */ { kind: 'assign', file, line: 420, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 75 */ { kind: 'if', file, line: 425, column: 8, text: 'size(view) > 1' },
-  /* 76 */ { kind: 'if', file, line: 429, column: 8, text: 'standing and (lostMembers or holdsTieBreaker)' },
-  /* 77 */ { kind: 'assign', file, line: 430, column: 5, text: 'previous := current', field: 'previous' },
-  /* 78 */ { kind: 'assign', file, line: 431, column: 5, text: 'current := view', field: 'current' },
-  /* 79 */ { kind: 'assign', file, line: 432, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 80 */ { kind: 'assign', file, line: 433, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 81 */ { kind: 'if', file, line: 435, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 82 */ { kind: 'if', file, line: 436, column: 8, text: 'config.speaking == AtOnce' },
-  /* 83 */ { kind: 'when', file, line: 439, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
-  /* 84 */ { kind: 'when', file, line: 443, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 85 */ { kind: 'when', file, line: 447, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 86 */ { kind: 'when', file, line: 493, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
-  /* 87 */ { kind: 'if', file, line: 495, column: 14, text: 'not synchronised()' },
-  /* 88 */ { kind: 'assign', file, line: 495, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 89 */ { kind: 'if', file, line: 500, column: 49, text: 'registers' },
-  /* 90 */ { kind: 'if', file, line: 505, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 91 */ { kind: 'assign', file, line: 505, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
-  /* 92 */ { kind: 'when', file, line: 572, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
-  /* 93 */ { kind: 'if', file, line: 579, column: 8, text: 'not heardOf(node)' },
-  /* 94 */ { kind: 'when', file, line: 580, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
-  /* 95 */ { kind: 'if', file, line: 585, column: 8, text: 'not fits' },
-  /* 96 */ { kind: 'when', file, line: 586, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
-  /* 97 */ { kind: 'assign', file, line: 592, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 98 */ { kind: 'if', file, line: 595, column: 8, text: 'not fits' },
-  /* 99 */ { kind: 'assign', file, line: 595, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
-  /* 100 */ { kind: 'when', file, line: 596, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
-  /* 101 */ { kind: 'if', file, line: 611, column: 8, text: 'config.promises is Corosync31' },
-  /* 102 */ { kind: 'if', file, line: 623, column: 8, text: 'succeeded and not usable' },
-  /* 103 */ { kind: 'when', file, line: 627, column: 10, text: 'usable', reason: 'the previous configuration stays in effect' },
-  /* 104 */ { kind: 'assign', file, line: 630, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
-  /* 105 */ { kind: 'assign', file, line: 631, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
-  /* 106 */ { kind: 'if', file, line: 656, column: 8, text: 'config.allowDownscale' },
-  /* 107 */ { kind: 'when', file, line: 666, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
-  /* 108 */ { kind: 'if', file, line: 702, column: 8, text: 'answer is Ok and not registered()' },
-  /* 109 */ { kind: 'assign', file, line: 703, column: 7, text: 'registering := Some(name)', field: 'registering' },
-  /* 110 */ { kind: 'when', file, line: 729, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 111 */ { kind: 'assign', file, line: 731, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
-  /* 112 */ { kind: 'when', file, line: 744, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 113 */ { kind: 'when', file, line: 752, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
-  /* 114 */ { kind: 'assign', file, line: 753, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
-  /* 115 */ { kind: 'if', file, line: 757, column: 8, text: 'mine().flags != old' },
-  /* 116 */ { kind: 'when', file, line: 773, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 117 */ { kind: 'if', file, line: 776, column: 8, text: 'mine().flags != old' },
-  /* 118 */ { kind: 'assign', file, line: 777, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
-  /* 119 */ { kind: 'when', file, line: 782, column: 10, text: 'DeviceAlive in mine().flags', reason: 'the device is not alive' },
-  /* 120 */ { kind: 'assign', file, line: 783, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
-  /* 121 */ { kind: 'if', file, line: 798, column: 8, text: 'heardOf(node)' },
+  /* 0 */ { kind: 'if', file, line: 215, column: 8, text: 'all > mine().expected' },
+  /* 1 */ { kind: 'assign', file, line: 216, column: 7, text: 'known[self].expected := all', field: 'known' },
+  /* 2 */ { kind: 'if', file, line: 219, column: 8, text: 'tracks()' },
+  /* 3 */ { kind: 'assign', file, line: 219, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
+  /* 4 */ { kind: 'assign', file, line: 222, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
+  /* 5 */ { kind: 'if', file, line: 223, column: 8, text: 'byCount and count > 0' },
+  /* 6 */ { kind: 'assign', file, line: 228, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
+  /* 7 */ { kind: 'if', file, line: 233, column: 8, text: 'waits() and waiting' },
+  /* 8 */ { kind: 'when', file, line: 234, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
+  /* 9 */ { kind: 'if', file, line: 238, column: 8, text: 'enough and not config.tieBreaker is Off' },
+  /* 10 */ { kind: 'assign', file, line: 239, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
+  /* 11 */ { kind: 'assign', file, line: 240, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 244, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 13 */ { kind: 'if', file, line: 246, column: 8, text: 'waits()' },
+  /* 14 */ { kind: 'if', file, line: 247, column: 8, text: 'changed and not syncing' },
+  /* 15 */ { kind: 'assign', file, line: 251, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 16 */ { kind: 'assign', file, line: 256, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 17 */ { kind: 'if', file, line: 266, column: 8, text: 'syncing' },
+  /* 18 */ { kind: 'assign', file, line: 274, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
+  /* 19 */ { kind: 'assign', file, line: 275, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 20 */ { kind: 'if', file, line: 347, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 21 */ { kind: 'assign', file, line: 354, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 22 */ { kind: 'assign', file, line: 355, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 23 */ { kind: 'assign', file, line: 356, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 24 */ { kind: 'if', file, line: 361, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 25 */ { kind: 'if', file, line: 393, column: 8, text: 'adopts' },
+  /* 26 */ { kind: 'assign', file, line: 393, column: 17, text: 'known[self].expected := expected', field: 'known' },
+  /* 27 */ { kind: 'assign', file, line: 395, column: 5, text: 'known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 396, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 29 */ { kind: 'if', file, line: 397, column: 8, text: 'votes > 1' },
+  /* 30 */ { kind: 'assign', file, line: 398, column: 7, text: 'lastManActive := false', field: 'standing' },
+  /* 31 */ { kind: 'if', file, line: 401, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 32 */ { kind: 'if', file, line: 405, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
+  /* 33 */ { kind: 'if', file, line: 406, column: 8, text: 'peer == self and leaves' },
+  /* 34 */ { kind: 'when', file, line: 411, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
+  /* 35 */ { kind: 'when', file, line: 414, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 36 */ { kind: 'assign', file, line: 415, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 37 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 12, column: 12, text: 'votes > 0' },
+  /* 38 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 14, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 39 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 12, text: 'tracks()' },
+  /* 40 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 41 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 20, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 42 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 22, column: 18, text: 'isKnown(node)', reason: 'the node is unknown' },
+  /* 43 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 75, column: 8, text: 'node in keys(known)' },
+  /* 44 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 75, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 45 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 75, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 46 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 109, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: trackedExpected(settings) }', field: 'known' },
+  /* 47 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 110, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 48 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 111, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 49 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 113, column: 8, text: 'not waits()' },
+  /* 50 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 116, column: 8, text: 'mine().votes != old.votes' },
+  /* 51 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 119, column: 8, text: 'mine().expected != old.expected' },
+  /* 52 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 11, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 53 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 18, column: 8, text: 'synchronised()' },
+  /* 54 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 22, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 55 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 23, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 56 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 24, column: 8, text: 'synchronised()' },
+  /* 57 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 51, column: 10, text: 'name != ""', reason: 'the device has no name' },
+  /* 58 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 52, column: 10, text: 'peer != self or registering is Some(_)', reason: 'this is the node\'s own repetition for a new ring' },
+  /* 59 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 53, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 60 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 54, column: 10, text: 'peer == self', reason: 'another node registered the device' },
+  /* 61 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 55, column: 5, text: 'registering := None', field: 'registering' },
+  /* 62 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 56, column: 8, text: 'deviceName == Some(name)' },
+  /* 63 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 78, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 64 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 78, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 65 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 109, column: 8, text: 'not config.steadyDevice' },
+  /* 66 */ { kind: 'if', file, line: 284, column: 8, text: 'config.promises is Corosync31' },
+  /* 67 */ { kind: 'assign', file, line: 284, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 68 */ { kind: 'assign', file, line: 285, column: 5, text: 'known[self].expected := trackedExpected(given())', field: 'known' },
+  /* 69 */ { kind: 'assign', file, line: 286, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 70 */ { kind: 'if', file, line: 292, column: 8, text: 'not syncing' },
+  /* 71 */ { kind: 'assign', file, line: 293, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 72 */ { kind: 'assign', file, line: 294, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 73 */ { kind: 'assign', file, line: 297, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 74 */ { kind: 'assign', file, line: 298, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 75 */ { kind: 'if', file, line: 303, column: 8, text: 'size(view) > 1' },
+  /* 76 */ { kind: 'if', file, line: 307, column: 8, text: 'lastManActive and (lostMembers or holdsTieBreaker)' },
+  /* 77 */ { kind: 'assign', file, line: 308, column: 5, text: 'previous := current', field: 'previous' },
+  /* 78 */ { kind: 'assign', file, line: 309, column: 5, text: 'current := view', field: 'current' },
+  /* 79 */ { kind: 'assign', file, line: 310, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 80 */ { kind: 'assign', file, line: 311, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 81 */ { kind: 'if', file, line: 313, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 82 */ { kind: 'if', file, line: 314, column: 8, text: 'config.speaking == AtOnce' },
+  /* 83 */ { kind: 'when', file, line: 317, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
+  /* 84 */ { kind: 'when', file, line: 321, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 85 */ { kind: 'when', file, line: 325, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 86 */ { kind: 'when', file, line: 371, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
+  /* 87 */ { kind: 'if', file, line: 373, column: 14, text: 'not synchronised()' },
+  /* 88 */ { kind: 'assign', file, line: 373, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 89 */ { kind: 'if', file, line: 378, column: 49, text: 'registers' },
+  /* 90 */ { kind: 'if', file, line: 383, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 91 */ { kind: 'assign', file, line: 383, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 92 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 39, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 93 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 46, column: 8, text: 'not isKnown(node)' },
+  /* 94 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 47, column: 10, text: 'isKnown(node)', reason: 'no such node was ever a member' },
+  /* 95 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 52, column: 8, text: 'not fits' },
+  /* 96 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 53, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 97 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 59, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 98 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 62, column: 8, text: 'not fits' },
+  /* 99 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 62, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 100 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 63, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 101 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 80, column: 8, text: 'config.promises is Corosync31' },
+  /* 102 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 92, column: 8, text: 'succeeded and not usable' },
+  /* 103 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 96, column: 10, text: 'usable', reason: 'the previous configuration stays in effect' },
+  /* 104 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 99, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 105 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 100, column: 5, text: 'operable := new.device == None or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 106 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 126, column: 8, text: 'config.allowDownscale' },
+  /* 107 */ { kind: 'when', file, line: 423, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 108 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 42, column: 8, text: 'answer is Ok and not registered()' },
+  /* 109 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 43, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 110 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 69, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 111 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 71, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 112 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 85, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 113 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 93, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 114 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 94, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 115 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 98, column: 8, text: 'mine().flags != old' },
+  /* 116 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 115, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 117 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 118, column: 8, text: 'mine().flags != old' },
+  /* 118 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 119, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 119 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 124, column: 10, text: 'DeviceAlive in mine().flags', reason: 'the device is not alive' },
+  /* 120 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 125, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 121 */ { kind: 'if', file: 'spec/votequorum/status.mu', line: 17, column: 8, text: 'isKnown(node)' },
 ]
 
 const rules: Rules<VotequorumConfig, VotequorumState> = {
@@ -2108,7 +1661,7 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
   draft: (before, write) => produce<VotequorumState, Open<VotequorumState>>(before, write),
 }
 
-/** spec/votequorum/votequorum.mu:157 */
+/** spec/votequorum/votequorum.mu:35 */
 export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   hears: Regular
     | Speak
@@ -2145,7 +1698,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum/votequorum',
-  hash: '2a5f315536eef58120887467551eedbd2eb4b27dac8cffecc5c8646fb314ef7d',
+  hash: '2595efc6d475fae0f3f924a81eddf830d64649a0e0ad1164169d04ccfda8bcaf',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -48,7 +48,7 @@
 /// section of the status, a `Job` is a resource operation, and an `AgentResult` is its result (see `cluster/outcomes`).
 
 use totem/types: Ring, Regular, Transitional
-use votequorum/votequorum: QuorumChanged
+use votequorum/messages: QuorumChanged
 use policy/cib: Cib
 use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
@@ -682,7 +682,9 @@ machine Controller {
     let instance = Instance(name: job.name, number: job.number)
     if job.task == "reload-agent" { reloadable[node] := reloadable[node] - { instance } }
     // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
-    if job.task == "demote" and instance in reloadable[node] { abortTransition("a demotion has replaced a reload") }
+    if job.task == "demote" and instance in reloadable[node] {
+      abortTransition("a demotion has replaced a reload")
+    }
   }
 
   /// After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
@@ -706,7 +708,9 @@ machine Controller {
     direct(h, Dismiss)
     // The fencing step ends, and so do the node's operations in flight, which will have no result.
     let over = { id for id, s in steps where s.begun and hostOf(s) == Some(h) }
-    if alive or over == {} { abortTransition("a node was fenced unexpectedly or while it was online") }
+    if alive or over == {} {
+      abortTransition("a node was fenced unexpectedly or while it was online")
+    }
     finish(over)
     fence(fencing - { node })
     // This node still runs, so it was cut off from its storage or the device hit another machine. It stops, as with

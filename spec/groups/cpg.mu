@@ -113,7 +113,7 @@ machine Cpg {
     emit CpgAnswer(client, result: result)
     when result == Ok else "it may not join now"
     clients[client] := Client(group: group, pid: pid, membership: Joining)
-    say(ProcJoin(group, pid))
+    sendOrHold(ProcJoin(group, pid))
   }
 
   fn admission(client: int, group: text, pid: int): CpgResult {
@@ -134,7 +134,7 @@ machine Cpg {
     match get(clients, client) {
       Some(mine) where mine.membership == Joined => {
         clients[client].membership := Leaving
-        say(ProcLeave(group: mine.group, pid: mine.pid, reason: ByLeave))
+        sendOrHold(ProcLeave(group: mine.group, pid: mine.pid, reason: ByLeave))
         emit CpgAnswer(client, result: Ok)
       }
       Some(mine) => emit CpgAnswer(client, result: if mine.membership == Joining then Busy else NotExist)
@@ -149,7 +149,7 @@ machine Cpg {
         emit CpgAnswer(client, result: result)
         when result == Ok else "the message is too large, or the send queue is full"
         owed := owed + bytes + overhead
-        say(GroupMcast(group: mine.group, pid: mine.pid, body: body, size: bytes))
+        sendOrHold(GroupMcast(group: mine.group, pid: mine.pid, body: body, size: bytes))
       }
       _ => emit CpgAnswer(client, result: NotExist)
     }
@@ -166,7 +166,7 @@ machine Cpg {
         owed := owed + whole + size(all) * overhead
         for i in indices(all) {
           let place = if i == 0 then FirstFragment else if i + 1 < size(all) then NextFragment else LastFragment
-          say(GroupFragmentOf(whole, mine.group, mine.pid, place, all[i].body, all[i].size))
+          sendOrHold(GroupFragmentOf(whole, mine.group, mine.pid, place, all[i].body, all[i].size))
         }
       }
       _ => emit CpgAnswer(client, result: NotExist)
@@ -181,13 +181,13 @@ machine Cpg {
   on CpgFinalize(client) {
     when get(clients, client) is Some(mine) else "it was in no group"
     if mine.membership != Leaving {
-      say(ProcLeave(group: mine.group, pid: mine.pid, reason: ProcDown))
+      sendOrHold(ProcLeave(group: mine.group, pid: mine.pid, reason: ProcDown))
     }
     clients[client].membership := Closed
   }
 
   /// Multicasts a message, or holds it until the groups are synchronised on this ring.
-  routine say(payload: Payload) {
+  routine sendOrHold(payload: Payload) {
     if synchronised { emit Multicast(payload) } else { held := append(held, payload) }
   }
 
@@ -198,10 +198,11 @@ machine Cpg {
     { c for c, one in clients where one.group == group and one.membership in { Joined, Leaving } }
 
   /// Whether a client is the lowest of its group on this node. Loops use this to visit each group once.
-  fn speaksFor(client: int): bool = client == min({ c for c, one in clients where one.group == clients[client].group })
+  fn isFirstOfGroup(client: int): bool =
+    client == min({ c for c, one in clients where one.group == clients[client].group })
 
   /// Reports a membership change to the local members. Local clients in `joined` become members here.
-  routine tell(group: text, left: set<Change>, joined: set<Change>) {
+  routine reportChange(group: text, left: set<Change>, joined: set<Change>) {
     let here = { j.pid for j in joined where j.node == self }
     let fresh = { c for c, one in clients where one.group == group and one.membership == Joining and one.pid in here }
     for c in fresh { clients[c].membership := Joined }
@@ -241,7 +242,7 @@ machine Cpg {
     when config.enabled else "there are no process groups here"
     when who not in processes else "it is there already"
     processes := processes + { who }
-    tell(who.group, {}, { Change(node: who.node, pid: who.pid, reason: ByJoin) })
+    reportChange(who.group, {}, { Change(node: who.node, pid: who.pid, reason: ByJoin) })
   }
 
   routine exit(who: Process, reason: CpgReason) {
@@ -260,8 +261,12 @@ machine Cpg {
     processes := processes - known
     fragments := fragments - known
     for c, one in clients {
-      if speaksFor(c) and inGroup(known, one.group) != {} {
-        tell(one.group, { Change(node: p.node, pid: p.pid, reason: reason) for p in inGroup(known, one.group) }, {})
+      if isFirstOfGroup(c) and inGroup(known, one.group) != {} {
+        reportChange(
+          one.group,
+          { Change(node: p.node, pid: p.pid, reason: reason) for p in inGroup(known, one.group) },
+          {}
+        )
       }
     }
   }
@@ -329,8 +334,12 @@ machine Cpg {
     let added = { p for p in listed where p.node != self } - processes
     processes := processes + added
     for c, one in clients {
-      if speaksFor(c) and inGroup(added, one.group) != {} {
-        tell(one.group, {}, { Change(node: p.node, pid: p.pid, reason: NodeUp) for p in inGroup(added, one.group) })
+      if isFirstOfGroup(c) and inGroup(added, one.group) != {} {
+        reportChange(
+          one.group,
+          {},
+          { Change(node: p.node, pid: p.pid, reason: NodeUp) for p in inGroup(added, one.group) }
+        )
       }
     }
     remove({ p for p in processes where p.node != self } - listed, ProcDown)

@@ -37,74 +37,10 @@
 /// quorum, and state transfer, which starts at the view that lists a process in `joined`. A loss of quorum without a new ring or round
 /// takes effect with the next one. A filter serves one group. A paused node is treated as a slow one.
 
-use totem/types: Ring, Stamp, ViewId, View, Standing, Memory, Report, GroupMessage
-
-/// Why no view is installed.
-type Reason =
-  | NoQuorum
-  // Several parts have state, and not exactly one of them was quorate throughout.
-  | SeveralDirty
-  // A member remembers a later view than that of the dirty processes.
-  | Behind
-  // Quorum is not unique, and a missing node has not been confirmed as fenced.
-  | Unfenced
-  // No process is in the group.
-  | Nobody
-
-type Outcome = Waits(reason: Reason) | Goes(view: View)
-
-/// Why a dirty process is evicted.
-type Cause =
-  // A member remembers a later view, so the group continued without this process.
-  | WasBehind
-  // Another part was quorate throughout, and this one was not.
-  | WasNotSteady
-  // Another part was named.
-  | WasNotNamed
-
-/// `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
-signal Cast(message: GroupMessage)
-signal Heard(message: GroupMessage, from: Node)
-/// From the ring, in order with deliveries: the transitional configuration, and then the regular one.
-signal CameAlong(ring: Ring, members: set<Node>)
-signal RingInstalled(ring: Ring, members: set<Node>)
-/// From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
-signal Quorum(ring: Ring, quorate: bool)
-
-/// From the process: send this to the group.
-signal ToGroup(body: text)
-/// From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
-signal LeaveGroup
-signal Returns(known: ViewId)
-signal Restarted
-/// To the service that represents the process: the process has left the group.
-signal Gone
-/// From the administrator or from fencing: the part that contains this node continues.
-signal Name(winner: Node)
-
-/// To the process: a message of the view that is installed.
-signal Received(view: ViewId, body: text, from: Node)
-/// To the process: these messages were not sent and will not be.
-signal Dropped(bodies: list<text>)
-
-/// A membership event for the process.
-type Event =
-  | Nodes(members: set<Node>)
-  | QuorumIs(quorate: bool)
-  | Installs(view: View)
-  | Blocks(reason: Reason)
-  | Evicts(view: View, cause: Cause)
-type Position = { at: Stamp, position: int }
-/// To the process: a membership event, numbered in one order across all sources.
-signal Published(position: Position, event: Event)
-/// For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
-signal Judged(at: Stamp, foreign: set<Node>)
-
-/// Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
-fn later(a: ViewId, b: ViewId): bool =
-  if a.lineage.ring.seq != b.lineage.ring.seq then a.lineage.ring.seq > b.lineage.ring.seq
-  else if a.lineage.round != b.lineage.round then a.lineage.round > b.lineage.round
-  else a.generation > b.generation
+use totem/types: Ring, Stamp, ViewId, View, Standing, Memory, Report
+use groups/view-filter-messages: Reason, Cause, FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum,
+  ToGroup, LeaveGroup, RejoinWithState, Restarted, Gone, NameWinner, Received, Dropped, Event, Position, Published,
+  ExchangeDecided, later, EarlyQuorum
 
 machine ViewFilter {
   config {
@@ -135,7 +71,7 @@ machine ViewFilter {
     members: set<Node> = {}
     verdict: bool? = None
     /// A quorum result that arrived before its ring.
-    early: Early? = None
+    early: EarlyQuorum? = None
     standing: Standing = if config.present then Clean else Left
     view: View? = None
     /// The nodes that were with this node in every ring since its view was installed.
@@ -164,114 +100,7 @@ machine ViewFilter {
     cause: Cause = WasBehind
   }
 
-  fn active(): set<Node> = { n for n, r in reports where r.standing == Active }
-  fn clean(): set<Node> = { n for n, r in reports where r.standing == Clean }
-
-  /// The part of a node: the dirty nodes with the same view and the same company.
-  fn alike(one: Node): set<Node> =
-    { n for n in active() where reports[n].view == reports[one].view and reports[n].company == reports[one].company }
-  /// The parts, each represented by its lowest node.
-  fn parts(): set<Node> = { n for n in active() where n == min(alike(n)) }
-  /// The dirty nodes outside this node's part. The set is empty unless this node is dirty.
-  fn foreign(): set<Node> = if self in active() then { n for n in active() where n not in alike(self) } else {}
-
-  /// The latest view that this part installed or was about to install.
-  fn latest(part: Node): ViewId? {
-    var found = idOf(part)
-    for n in alike(part) {
-      if reports[n].memory is Some(m) and m.included and isNews(m.view, found) {
-        found := Some(m.view)
-      }
-    }
-    return found
-  }
-  fn idOf(one: Node): ViewId? = match reports[one].view {
-    None => None
-    Some(v) => Some(v.id)
-  }
-  fn isNews(id: ViewId, known: ViewId?): bool = match known {
-    None => true
-    Some(k) => later(id, k)
-  }
-
-  /// Whether a member remembers a later view than this part's latest, so that the group continued without the part.
-  fn behind(part: Node): bool =
-    exists r in values(reports):
-      match r.memory {
-        None => false
-        Some(m) => isNews(m.view, latest(part))
-      }
-
-  fn steadyParts(): set<Node> = { n for n in parts() where not behind(n) and exists m in alike(n): reports[m].steady }
-
-  /// The part that continues, if any. The size of a part never decides.
-  fn winner(): Node? = match named {
-    Some(n) => if n in active() then Some(min(alike(n))) else None
-    None =>
-      if size(parts()) == 1 then first({ n for n in parts() where not behind(n) })
-      else if size(steadyParts()) == 1 then first(steadyParts())
-      else None
-  }
-
-  /// The absent members of the latest view that any member remembers. A node that is present without state has been reset.
-  fn missing(): set<Node> {
-    var last: Memory? = None
-    for r in values(reports) {
-      if r.memory is Some(m)
-        and match last {
-          None => true
-          Some(l) => later(m.view, l.view)
-        } {
-        last := Some(m)
-      }
-    }
-    return match last {
-      None => {}
-      Some(m) => m.members - keys(reports)
-    }
-  }
-
-  /// The next generation of a lineage: one above all that any member has installed or stored.
-  fn generation(lineage: Stamp): int {
-    var most = 0
-    for r in values(reports) {
-      if r.memory is Some(m) and m.view.lineage == lineage { most := max(most, m.view.generation) }
-      if r.view is Some(v) and v.id.lineage == lineage { most := max(most, v.id.generation) }
-    }
-    return most + 1
-  }
-
-  fn outcome(): Outcome {
-    if exists r in values(reports): not r.quorate { return Waits(NoQuorum) }
-    if active() + clean() == {} { return Waits(Nobody) }
-    if not config.uniqueQuorum and named == None and missing() != {} { return Waits(Unfenced) }
-    if active() == {} { return Goes(viewOf(at, {}, {})) }
-    return match winner() {
-      None => Waits(if size(parts()) == 1 then Behind else SeveralDirty)
-      Some(part) => goesOn(part)
-    }
-  }
-
-  /// The next view of the winning part. A named part that is behind starts a new lineage, since its next generation may be taken.
-  fn goesOn(part: Node): Outcome = match reports[part].view {
-    None => Waits(Nobody)
-    Some(old) => Goes(viewOf(if behind(part) then at else old.id.lineage, alike(part), old.members))
-  }
-
-  fn whyNot(): Cause =
-    if named is Some(_) then WasNotNamed
-    else if self in active() and behind(min(alike(self))) then WasBehind
-    else WasNotSteady
-
-  fn viewOf(lineage: Stamp, continuing: set<Node>, old: map<Node, int>): View {
-    let together = { n: r.incarnation for n, r in reports where n in continuing + clean() }
-    return View(
-      id: ViewId(lineage: lineage, generation: generation(lineage)),
-      members: together,
-      joined: clean(),
-      left: { n for n, i in old where get(together, n) != Some(i) }
-    )
-  }
+  include groups/view-filter-decision
 
   // ---------------------------------------------------------------- the exchange
 
@@ -281,7 +110,7 @@ machine ViewFilter {
   }
 
   /// Starts an exchange, and discards the messages of the previous one.
-  routine begin() {
+  routine startExchange() {
     become Exchanging
     reports := {}
     named := None
@@ -293,14 +122,14 @@ machine ViewFilter {
   /// Multicasts this node's report, once both the ring and its quorum result are known.
   routine report() {
     when verdict is Some(quorate) else "the ring's quorum is not known yet"
-    emit Cast(message: State(Report(at, incarnation, standing, view, company, memory, quorate, steady)))
+    emit FilterSend(message: State(Report(at, incarnation, standing, view, company, memory, quorate, steady)))
   }
 
-  routine judge() {
+  routine decideExchange() {
     when members subset keys(reports) else "some members have not reported"
     match outcome() {
       Waits(why) => {
-        emit Judged(at: at, foreign: foreign())
+        emit ExchangeDecided(at: at, foreign: foreign())
         if phase != Blocked or why != reason { publish(Blocks(why)) }
         become Blocked
         reason := why
@@ -317,13 +146,13 @@ machine ViewFilter {
             included: get(coming.members, self) == Some(incarnation)
           )
         )
-        emit Judged(at: at, foreign: foreign())
-        emit Cast(message: Ready(at))
+        emit ExchangeDecided(at: at, foreign: foreign())
+        emit FilterSend(message: Ready(at))
       }
     }
   }
 
-  routine conclude(coming: View) {
+  routine installOrEvict(coming: View) {
     become Stable
     if get(coming.members, self) == Some(incarnation) {
       view := Some(coming)
@@ -331,16 +160,16 @@ machine ViewFilter {
       company := members
       steady := verdict == Some(true)
       publish(Installs(coming))
-      for body in pending { emit Cast(message: App(view: coming.id, body: body)) }
+      for body in pending { emit FilterSend(message: App(view: coming.id, body: body)) }
     } else if standing == Active {
       standing := Evicted
       publish(Evicts(coming, cause))
-      giveUp()
+      dropPending()
     }
   }
 
   /// Reports the pending messages as dropped.
-  routine giveUp() {
+  routine dropPending() {
     if pending != [] { emit Dropped(bodies: pending) }
     pending := []
   }
@@ -352,7 +181,7 @@ machine ViewFilter {
     incarnation := incarnation + 1
   }
 
-  on CameAlong(members: along) {
+  on FilterTransitional(members: along) {
     when config.enabled else "this node has no group with views"
     closing := true
     // The transitional configuration of a first ring may be empty.
@@ -371,19 +200,19 @@ machine ViewFilter {
     closing := false
     position := 0
     publish(Nodes(installed))
-    if early is Some(result) and result.ring == ring { learn(result.quorate) }
-    begin()
+    if early is Some(result) and result.ring == ring { recordQuorum(result.quorate) }
+    startExchange()
   }
 
   on Quorum(ring, quorate) {
-    early := Some(Early(ring: ring, quorate: quorate))
+    early := Some(EarlyQuorum(ring: ring, quorate: quorate))
     when ring == at.ring else "of another ring"
     let before = verdict
-    learn(quorate)
+    recordQuorum(quorate)
     if verdict != before and (phase == Exchanging or phase == Blocked) { report() }
   }
 
-  routine learn(ringQuorate: bool) {
+  routine recordQuorum(ringQuorate: bool) {
     let quorate = ringQuorate and mostTakePart()
     verdict := Some(quorate)
     early := None
@@ -401,47 +230,47 @@ machine ViewFilter {
     Some(all) => peer in all
   }
 
-  on Heard(message, from: peer) {
+  on FilterDeliver(message, from: peer) {
     when takesPart(peer) else "the sender is not a participant"
     match message {
-      State(r) => hearState(peer, r)
-      Ready(stamp) => hearReady(peer, stamp)
-      Named(stamp, who) => hearName(stamp, who)
-      Enters => again()
+      State(r) => receiveReport(peer, r)
+      Ready(stamp) => receiveReady(peer, stamp)
+      Named(stamp, who) => receiveWinner(stamp, who)
+      Enters => nextRound()
       Leaves(which) => {
-        if peer == self and which == incarnation { out() }
-        again()
+        if peer == self and which == incarnation { completeLeave() }
+        nextRound()
       }
-      App(id, body) => hearApp(peer, id, body)
+      App(id, body) => receiveMessage(peer, id, body)
     }
   }
 
   /// Completes this process's leave. A process that was evicted in the meantime stays evicted.
-  routine out() {
+  routine completeLeave() {
     if standing != Evicted {
       standing := Left
-      giveUp()
+      dropPending()
     }
     emit Gone
   }
 
-  routine hearState(peer: Node, r: Report) {
+  routine receiveReport(peer: Node, r: Report) {
     when r.at == at else "the message belongs to another exchange"
     when phase == Exchanging or phase == Blocked else "decided"
     reports[peer] := r
-    judge()
+    decideExchange()
   }
 
-  routine hearReady(peer: Node, stamp: Stamp) {
+  routine receiveReady(peer: Node, stamp: Stamp) {
     when stamp == at else "the message belongs to another exchange"
     when phase == Installing else "not asked"
     ready := ready + { peer }
     if members subset ready {
-      if next is Some(coming) { conclude(coming) }
+      if next is Some(coming) { installOrEvict(coming) }
     }
   }
 
-  routine hearName(stamp: Stamp, who: Node) {
+  routine receiveWinner(stamp: Stamp, who: Node) {
     when stamp == at and phase == Blocked else "no decision is pending"
     when match get(reports, who) {
       None => false
@@ -449,18 +278,18 @@ machine ViewFilter {
     }
       else "the named node has no state to continue from"
     named := Some(who)
-    judge()
+    decideExchange()
   }
 
   /// Starts another exchange on the same ring, because a process entered or left.
-  routine again() {
+  routine nextRound() {
     when members != {} else "there is no ring yet"
     at := at with { round: at.round + 1 }
     position := 0
-    begin()
+    startExchange()
   }
 
-  routine hearApp(peer: Node, id: ViewId, body: text) {
+  routine receiveMessage(peer: Node, id: ViewId, body: text) {
     when phase == Stable and standing == Active else "no view is open"
     when match view {
       None => false
@@ -479,7 +308,7 @@ machine ViewFilter {
     } else {
       pending := append(pending, body)
       match view {
-        Some(v) where phase == Stable and not closing => emit Cast(message: App(view: v.id, body: body))
+        Some(v) where phase == Stable and not closing => emit FilterSend(message: App(view: v.id, body: body))
         _ => ignore "it waits for the next view"
       }
     }
@@ -487,12 +316,12 @@ machine ViewFilter {
 
   on LeaveGroup {
     when standing == Clean or standing == Active else "it is not in the group"
-    emit Cast(message: Leaves(incarnation))
+    emit FilterSend(message: Leaves(incarnation))
   }
 
   /// A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
   /// any view stored after its own.
-  on Returns(known: id) {
+  on RejoinWithState(known: id) {
     when standing == Left else "only a process that left can rejoin"
     standing := Active
     match view {
@@ -502,7 +331,7 @@ machine ViewFilter {
     if memory is Some(m) and later(m.view, id) { memory := Some(m with { included: false }) }
     company := { self }
     steady := false
-    emit Cast(message: Enters)
+    emit FilterSend(message: Enters)
   }
 
   on Restarted {
@@ -511,15 +340,12 @@ machine ViewFilter {
     view := None
     company := {}
     steady := false
-    giveUp()
-    emit Cast(message: Enters)
+    dropPending()
+    emit FilterSend(message: Enters)
   }
 
-  on Name(winner: who) {
+  on NameWinner(winner: who) {
     when phase == Blocked else "nothing is blocked here"
-    emit Cast(message: Named(at, winner: who))
+    emit FilterSend(message: Named(at, winner: who))
   }
 }
-
-/// A quorum result that is held until its ring is installed.
-type Early = { ring: Ring, quorate: bool }

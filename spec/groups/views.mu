@@ -12,9 +12,9 @@
 /// that flow control counts exactly the pending messages (`owed`).
 
 use totem/types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, GroupMessage, ViewId
-use votequorum/votequorum: QuorumChanged
-use groups/view-filter: Cast, Heard, CameAlong, RingInstalled, Quorum, ToGroup, LeaveGroup, Returns, Restarted, Gone,
-  Received, Dropped, Published, Event, Position
+use votequorum/messages: QuorumChanged
+use groups/view-filter-messages: FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum, ToGroup,
+  LeaveGroup, RejoinWithState, Restarted, Gone, Received, Dropped, Published, Event, Position
 
 /// The result of a request. The names are those of cs_error_t.
 type ViewResult = Ok | TryAgain | Exist | NotExist | InvalidParam | Access | TooBig | NotSupported
@@ -79,7 +79,7 @@ machine Views {
         evicted := false
         emit Restarted
       }
-      Some(view) => emit Returns(known: view)
+      Some(view) => emit RejoinWithState(known: view)
     }
   }
 
@@ -91,13 +91,13 @@ machine Views {
       Some(one) where one.client != client or one.presence == Present => Exist
       _ => match known {
         None => Ok
-        Some(view) => claim(view)
+        Some(view) => checkRejoin(view)
       }
     }
   }
 
   /// Checks a join with state. After an eviction only a clean process may join, and the view cannot belong to a future ring.
-  fn claim(view: ViewId): ViewResult = match ring {
+  fn checkRejoin(view: ViewId): ViewResult = match ring {
     None => TryAgain
     Some(now) => if evicted then Access else if view.lineage.ring.seq > now.seq then InvalidParam else Ok
   }
@@ -106,18 +106,18 @@ machine Views {
     match ours {
       Some(one) where one.client == client and one.presence != Going => {
         emit ViewAnswer(client, result: Ok)
-        go(one)
+        beginLeave(one)
       }
       _ => emit ViewAnswer(client, result: NotExist)
     }
   }
   on ViewFinalize(client) {
     when ours is Some(one) and one.client == client and one.presence != Going else "its process is not in the group"
-    go(one)
+    beginLeave(one)
   }
 
   /// An evicted process leaves without a message, because the other nodes have already excluded it.
-  routine go(one: Process) {
+  routine beginLeave(one: Process) {
     if one.presence == Outcast {
       ours := None
       emit ViewLeft(client: one.client)
@@ -176,7 +176,7 @@ machine Views {
 
   // ---------------------------------------------------------------- the ring, and quorum
 
-  on Cast(message) {
+  on FilterSend(message) {
     when config.group is Some(group) else "this node has no group with views"
     if synchronised {
       emit Multicast(payload: FilterMcast(group, message))
@@ -186,12 +186,12 @@ machine Views {
   }
   on Deliver(payload, from: peer) {
     when payload is FilterMcast(group, message) and config.group == Some(group) else "of another service"
-    emit Heard(message, from: peer)
+    emit FilterDeliver(message, from: peer)
   }
   /// This machine forwards configuration changes, so that the filter receives them in order with the messages.
   on Transitional(ring, members) {
     when config.group is Some(_) else "this node has no group with views"
-    emit CameAlong(ring, members: members)
+    emit FilterTransitional(ring, members: members)
   }
   on Regular(ring: installed, members) {
     when config.group is Some(_) else "this node has no group with views"

@@ -51,7 +51,7 @@
 
 use totem/types: Ring, GroupPid, Payload, SyncDone, Deliver, Straggling, Transitional, Regular
 use totem/sync: Turn, Activate
-use votequorum/votequorum: QuorumChanged
+use votequorum/messages: QuorumChanged
 use satellite/satellite: Place, Saying, Debt, Stamp, Processes, Steering, earlier, changed, isChange, isRepeated,
   furthest, Hello, Welcome, Taken, Down, Relayed, Roster, Mark, Release, Up, Owes, Leaving, Ahead, Lost, Adopted,
   Orphaned, SatelliteLost, SatelliteLeft, Linked, Unlinked, SatelliteIdTaken, OlderParent, SatellitesReloaded,
@@ -300,7 +300,8 @@ machine Parent {
     index := index + 1
     match content {
       Brings(theirs, since, summary) => {
-        when theirs == ring and since == round and source == None else "the report belongs to an earlier round, or is not needed"
+        when theirs == ring and since == round and source == None
+          else "the report belongs to an earlier round, or is not needed"
         if reports == {} {
           awaited := if summary.parents == {} then members else members & summary.parents
         }
@@ -383,7 +384,8 @@ machine Parent {
   /// Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
   /// that the old parent releases its satellites and claims none.
   routine hearOlder(theirs: Ring, report: Report, from: Node) {
-    when theirs == ring and report.at.index >= 0 else "the report belongs to an earlier ring, or is another parent's answer"
+    when theirs == ring and report.at.index >= 0
+      else "the report belongs to an earlier ring, or is another parent's answer"
     if older == {} {
       let never = report.at with { ring: report.at.ring with { seq: -1 }, index: -1 }
       emit Tell(Standing(ring, report: Report(quorate: false, at: never, heard: never, keeps: {}, known: {})))
@@ -501,7 +503,12 @@ machine Parent {
     match content {
       Says(s, incarnation, numbered) => hearSaying(s, incarnation, numbered)
       Claim(satellites) => for s in satellites { claimed(s, from) }
-      Binds(s, epoch, handshake) where whose(s) == Claimed(parent: from, bond: epoch) => bound(s, from, epoch, handshake)
+      Binds(s, epoch, handshake) where whose(s) == Claimed(parent: from, bond: epoch) => bound(
+        s,
+        from,
+        epoch,
+        handshake
+      )
       Unbind(s, epoch) where has(from, s, epoch) => {
         if whose(s) is Held(_, _) { emit Orphaned(satellite: s) }
         known[s].tried := known[s].tried + { from }
@@ -713,7 +720,8 @@ machine Parent {
 
   /// Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
   routine retry(satellite: Node, thorough: bool) {
-    when get(known, satellite) is Some(_) and whose(satellite) == Nobodys else "the satellite has a parent, or is not listed"
+    when get(known, satellite) is Some(_) and whose(satellite) == Nobodys
+      else "the satellite has a parent, or is not listed"
     let best = nextParent({}, prefers[satellite])
     known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }
     place(satellite)
@@ -838,15 +846,22 @@ machine Parent {
     let was = known[satellite].own
     let processes = changed(was, payload)
     if isChange(payload) and not groupsOf(processes) subset groupsOf(was) {
-      keep(Introduced(satellite, ring: ring, members: members, processes: processesIn(directory, groupsOf(processes))), open)
+      keep(
+        Introduced(satellite, ring: ring, members: members, processes: processesIn(directory, groupsOf(processes))),
+        open
+      )
     }
     known[satellite].own := processes
     directory := withOwn(directory, satellite, processes)
     let senderEpoch = if number > 0 then known[satellite].born else None
-    keep(Said(payload, from: satellite, number: number, born: senderEpoch, audience: audience(payload, satellite)), open)
+    keep(
+      Said(payload, from: satellite, number: number, born: senderEpoch, audience: audience(payload, satellite)),
+      open
+    )
     if senderEpoch is Some(firstEpoch) {
       let messageId = Stamp(born: firstEpoch, number: number)
-      when not isRepeated(get(delivered, satellite), messageId, payload) else "the message was delivered here on another ring"
+      when not isRepeated(get(delivered, satellite), messageId, payload)
+        else "the message was delivered here on another ring"
       delivered[satellite] := furthest(get(delivered, satellite), messageId)
     }
     emit Deliver(payload, from: satellite)
@@ -986,15 +1001,30 @@ machine Parent {
       Said(payload, from, number, senderEpoch, all) => {
         var recipients = if size(all) < size(satellites) then all & satellites else satellites & all
         if senderEpoch is Some(firstEpoch) and recipients meets stamping {
-          send Relayed(entry.place, payload, from, stamp: Stamp(born: firstEpoch, number: number)) to recipients & stamping
+          send Relayed(
+            entry.place,
+            payload,
+            from,
+            stamp: Stamp(born: firstEpoch, number: number)
+          ) to recipients & stamping
           recipients := recipients - stamping
         }
         if recipients != {} {
           send Down(place: entry.place, payload: payload, from: from, number: number) to recipients
         }
       }
-      Installed(theirs, all, listing) => for groups, sameGroups in byGroups(listing, satellites) {
-        send Roster(entry.place, theirs, all, processes: processesIn(listing, groups), told: 0, gap: false) to sameGroups
+      Installed(theirs, all, listing) => for groups, sameGroups in byGroups(
+        listing,
+        satellites
+      ) {
+        send Roster(
+          entry.place,
+          theirs,
+          all,
+          processes: processesIn(listing, groups),
+          told: 0,
+          gap: false
+        ) to sameGroups
       }
       Introduced(satellite, theirs, all, processes) => if satellite in satellites {
         send Roster(entry.place, theirs, all, processes: processes, told: 0, gap: false) to satellite
@@ -1033,7 +1063,8 @@ machine Parent {
   }
   on Lost(peer) { lose(peer) }
   on Ahead(bond: epoch, reached) from peer {
-    when get(sessions, peer) is Some(_) and sessions[peer].bond == epoch else "the message belongs to an earlier session"
+    when get(sessions, peer) is Some(_) and sessions[peer].bond == epoch
+      else "the message belongs to an earlier session"
     emit Tell(Overtakes(satellite: peer, bond: epoch, reached: reached))
   }
 

@@ -22,7 +22,7 @@
 
 use totem/types: Ring, GroupPid, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
 use totem/sync: Activate
-use votequorum/votequorum: RingQuorum
+use votequorum/messages: RingQuorum
 
 /// A sequence number in the ring's total order: a ring id, and an index counted from the parents' state exchange on that ring. During a
 /// membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the

@@ -1,2 +1,129 @@
 /// The types and signals of `Votequorum`, and the functions that derive vote counts from its settings. The multicast payloads are
 /// declared in `totem/types`.
+
+use totem/types: Ring, Flag
+
+/// auto_tie_breaker and auto_tie_breaker_node.
+type TieBreaker = Off | Lowest | Highest | Listed(list<Node>)
+
+/// quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
+/// must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
+/// together, and each node must have one vote.
+type Device = { votes: int?, timeout: duration, syncTimeout: duration }
+
+/// The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
+type Settings = { votes: map<Node, int>, expectedVotes: int?, twoNode: bool, device: Device? }
+
+/// Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
+/// below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
+/// wait_for_all is cancelled.
+type Promises = Manual | Corosync31
+
+/// A node's record of another node or of itself. Only the votes of members count.
+type NodeRecord as "Standing" = { votes: int, expected: int, flags: set<Flag>, member: bool }
+type NodeState = Member | Dead | Departing
+
+/// A quorum state, with the ring on which it was decided.
+type RingQuorum = { ring: Ring, members: set<Node>, quorate: bool }
+type VoteCount = { total: int, quorum: int, expected: int, highestExpected: int }
+
+type Request = SetExpected | SetVotes | ReadConfig | Register | Unregister | Rename | Poll | AllowMasterWins
+/// The result of a request. The variants correspond to libvotequorum's cs_error_t.
+type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists | TryAgain | WrongRing
+
+/// The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
+signal QuorumChanged(quorate: bool, members: set<Node>, total: int, quorum: int, expected: int)
+/// The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
+/// synchronisation it still describes the previous ring.
+signal QuorumReported(verdict: RingQuorum)
+signal GetQuorum
+/// The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
+/// being synchronised, which is never quorate.
+signal VotesReported(votes: VoteCount, nodes: map<Node, NodeState>, undecided: RingQuorum?)
+/// Notifies the quorum device of a new ring. Its polls must name that ring.
+signal NodeListChanged(ring: Ring, members: set<Node>)
+signal ExpectedVotesChanged(expected: int)
+signal Answered(request: Request, answer: Answer)
+/// votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
+signal GetInfo(about: Node?)
+signal Info(
+  node: Node,
+  state: NodeState,
+  votes: int,
+  expected: int,
+  highestExpected: int,
+  total: int,
+  quorum: int,
+  quorate: bool,
+  twoNode: bool,
+  waitForAll: bool,
+  lastManStanding: bool,
+  autoTieBreaker: bool,
+  allowDownscale: bool,
+  flags: set<Flag>,
+  deviceName: text?,
+  deviceVotes: int
+)
+/// The answer to `GetInfo` for an unknown node.
+signal NoInfo(node: Node)
+
+/// votequorum_setexpected(3) and votequorum_setvotes(3).
+signal SetExpectedVotes(expected: int)
+signal SetNodeVotes(node: Node, votes: int)
+/// votequorum_setvotes(3) for node 0, the quorum device.
+signal SetDeviceVotes(votes: int)
+/// quorum.cancel_wait_for_all.
+signal CancelWaitForAll
+/// The configuration was read again (corosync-cfgtool -R), here as on every node.
+signal Reload(settings: Settings, succeeded: bool)
+/// Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
+signal ShutDown
+
+/// This signal and the following four are requests from this node's quorum device.
+signal RegisterDevice(name: text)
+signal UnregisterDevice(name: text)
+signal RenameDevice(old: text, new: text)
+signal PollDevice(name: text, castsVote: bool, ring: Ring)
+signal SetMasterWins(name: text, allowed: bool)
+
+const deviceFlags: set<Flag> = { DeviceRegistered, DeviceAlive, DeviceCastsVote, DeviceMasterWins, DeviceInfoSet }
+
+fn nodelistVotes(votes: map<Node, int>): int = sum([v for n, v in votes])
+fn allHaveOne(votes: map<Node, int>): bool = nodelistVotes(votes) == size(votes)
+
+fn membersOf(known: map<Node, NodeRecord>): map<Node, NodeRecord> = { n: s for n, s in known where s.member }
+fn votesOf(known: map<Node, NodeRecord>): int = sum([s.votes for n, s in membersOf(known)])
+
+/// The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
+fn votesOfDevice(s: Settings): int? = match s.device {
+  None => Some(0)
+  Some(d) => match d.votes {
+    Some(v) => Some(v)
+    None => if s.expectedVotes == None and allHaveOne(s.votes) then Some(max(0, nodelistVotes(s.votes) - 1)) else None
+  }
+}
+
+/// Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
+fn expectedOf(s: Settings): int =
+  s.expectedVotes
+    ?? nodelistVotes(s.votes)
+      + match s.device {
+        None => 0
+        Some(d) => if d.votes == None then votesOfDevice(s) ?? 0 else 0
+      }
+
+/// Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
+fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
+  None => false
+  Some(v) =>
+    v == 0
+      or match s.expectedVotes {
+        None => true
+        Some(e) => e - v >= 2
+      }
+}
+
+/// When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
+/// membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
+/// end of the exchange.
+type Speaking = AtOnce | InTurn | Synchronised

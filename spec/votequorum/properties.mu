@@ -1,7 +1,7 @@
 /// The invariant on the quorum state that a node reports to its clients. Models, simulations and `muster conform` check it.
 
 use totem/types: Ring, Regular
-use votequorum/votequorum: QuorumChanged, QuorumReported
+use votequorum/messages: QuorumChanged, QuorumReported
 
 /// A node's latest quorum decision. `ring` is `None` under an abstract membership, where no machine installs a ring.
 type Judgement = { ring: Ring?, members: set<Node>, quorate: bool }

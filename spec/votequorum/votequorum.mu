@@ -26,133 +26,11 @@
 /// ways: node ids are ordered as positive numbers, a node without a quorum device sends no `NodeInfo` for one, and a device's extra
 /// information is not carried.
 
-use totem/types: Ring, Flag, Change, Multicast, Deliver, Regular, Leave
-use totem/sync: Turn, Speak, Activate, Hold, Release
-
-/// auto_tie_breaker and auto_tie_breaker_node.
-type TieBreaker = Off | Lowest | Highest | Listed(list<Node>)
-
-/// quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
-/// must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
-/// together, and each node must have one vote.
-type Device = { votes: int?, timeout: duration, syncTimeout: duration }
-
-/// The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
-type Settings = { votes: map<Node, int>, expectedVotes: int?, twoNode: bool, device: Device? }
-
-/// Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
-/// below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
-/// wait_for_all is cancelled.
-type Promises = Manual | Corosync31
-
-/// A node's record of another node or of itself. Only the votes of members count.
-type Standing = { votes: int, expected: int, flags: set<Flag>, member: bool }
-type NodeState = Member | Dead | Departing
-
-/// A quorum state, with the ring on which it was decided.
-type RingQuorum = { ring: Ring, members: set<Node>, quorate: bool }
-type VoteCount = { total: int, quorum: int, expected: int, highestExpected: int }
-
-type Request = SetExpected | SetVotes | ReadConfig | Register | Unregister | Rename | Poll | AllowMasterWins
-/// The result of a request. The variants correspond to libvotequorum's cs_error_t.
-type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists | TryAgain | WrongRing
-
-/// The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
-signal QuorumChanged(quorate: bool, members: set<Node>, total: int, quorum: int, expected: int)
-/// The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
-/// synchronisation it still describes the previous ring.
-signal QuorumReported(verdict: RingQuorum)
-signal GetQuorum
-/// The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
-/// being synchronised, which is never quorate.
-signal VotesReported(votes: VoteCount, nodes: map<Node, NodeState>, undecided: RingQuorum?)
-/// Notifies the quorum device of a new ring. Its polls must name that ring.
-signal NodeListChanged(ring: Ring, members: set<Node>)
-signal ExpectedVotesChanged(expected: int)
-signal Answered(request: Request, answer: Answer)
-/// votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
-signal GetInfo(about: Node?)
-signal Info(
-  node: Node,
-  state: NodeState,
-  votes: int,
-  expected: int,
-  highestExpected: int,
-  total: int,
-  quorum: int,
-  quorate: bool,
-  twoNode: bool,
-  waitForAll: bool,
-  lastManStanding: bool,
-  autoTieBreaker: bool,
-  allowDownscale: bool,
-  flags: set<Flag>,
-  deviceName: text?,
-  deviceVotes: int
-)
-/// The answer to `GetInfo` for an unknown node.
-signal NoInfo(node: Node)
-
-/// votequorum_setexpected(3) and votequorum_setvotes(3).
-signal SetExpectedVotes(expected: int)
-signal SetNodeVotes(node: Node, votes: int)
-/// votequorum_setvotes(3) for node 0, the quorum device.
-signal SetDeviceVotes(votes: int)
-/// quorum.cancel_wait_for_all.
-signal CancelWaitForAll
-/// The configuration was read again (corosync-cfgtool -R), here as on every node.
-signal Reload(settings: Settings, succeeded: bool)
-/// Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
-signal ShutDown
-
-/// This signal and the following four are requests from this node's quorum device.
-signal RegisterDevice(name: text)
-signal UnregisterDevice(name: text)
-signal RenameDevice(old: text, new: text)
-signal PollDevice(name: text, castsVote: bool, ring: Ring)
-signal SetMasterWins(name: text, allowed: bool)
-
-const deviceFlags: set<Flag> = { DeviceRegistered, DeviceAlive, DeviceCastsVote, DeviceMasterWins, DeviceInfoSet }
-
-fn nodelistVotes(votes: map<Node, int>): int = sum([v for n, v in votes])
-fn allHaveOne(votes: map<Node, int>): bool = nodelistVotes(votes) == size(votes)
-
-fn membersOf(known: map<Node, Standing>): map<Node, Standing> = { n: s for n, s in known where s.member }
-fn votesOf(known: map<Node, Standing>): int = sum([s.votes for n, s in membersOf(known)])
-
-/// The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
-fn votesOfDevice(s: Settings): int? = match s.device {
-  None => Some(0)
-  Some(d) => match d.votes {
-    Some(v) => Some(v)
-    None => if s.expectedVotes == None and allHaveOne(s.votes) then Some(max(0, nodelistVotes(s.votes) - 1)) else None
-  }
-}
-
-/// Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
-fn expectedOf(s: Settings): int =
-  s.expectedVotes
-    ?? nodelistVotes(s.votes)
-      + match s.device {
-        None => 0
-        Some(d) => if d.votes == None then votesOfDevice(s) ?? 0 else 0
-      }
-
-/// Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
-fn deviceFits(s: Settings): bool = match votesOfDevice(s) {
-  None => false
-  Some(v) =>
-    v == 0
-      or match s.expectedVotes {
-        None => true
-        Some(e) => e - v >= 2
-      }
-}
-
-/// When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
-/// membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
-/// end of the exchange.
-type Speaking = AtOnce | InTurn | Synchronised
+use totem/types: Ring, Flag, Multicast, Deliver, Regular, Leave
+use totem/sync: Turn, Speak, Activate
+use votequorum/messages: TieBreaker, Device, Settings, Promises, NodeRecord, RingQuorum, VoteCount, QuorumChanged,
+  QuorumReported, NodeListChanged, ExpectedVotesChanged, nodelistVotes, membersOf, votesOf, votesOfDevice, expectedOf,
+  deviceFits, Speaking
 
 machine Votequorum {
   config {
@@ -204,9 +82,9 @@ machine Votequorum {
   state {
     settings: Settings = given()
     ring: Ring = Ring(rep: self, seq: 0)
-    known: map<Node, Standing> = { self: newcomer() }
+    known: map<Node, NodeRecord> = { self: newcomer() }
     /// The last records of nodes that have left. Queries and votequorum_setvotes(3) use them.
-    departed: map<Node, Standing> = {}
+    departed: map<Node, NodeRecord> = {}
     /// The members of the ring, and those of the one before.
     current: set<Node> = {}
     previous: set<Node> = {}
@@ -217,7 +95,7 @@ machine Votequorum {
     lowest: Node? = None
     highest: Node? = None
     /// Whether last_man_standing is in effect. A node with more than one vote disables it.
-    standing: bool = config.lastManStanding
+    lastManActive as "standing": bool = config.lastManStanding
     /// The expected votes as last configured. allow_downscale does not go below them.
     floor: int = expectedOf(given())
     /// True between the installation of a ring and its activation.
@@ -265,8 +143,8 @@ machine Votequorum {
 
   fn ownVotes(votes: map<Node, int>): int = get(votes, self) ?? config.ownVotes
 
-  fn newcomer(): Standing =
-    Standing(
+  fn newcomer(): NodeRecord =
+    NodeRecord(
       votes: ownVotes(config.votes),
       expected: expectedOf(given()),
       flags: if waitsWith(config.twoNode) then { First, WaitingForAll } else { First },
@@ -275,7 +153,7 @@ machine Votequorum {
 
   /// The expected votes under expected_votes_tracking. In votequorum(5) the stored value is a lower bound. corosync uses it instead of
   /// quorum.expected_votes, even if that is higher, and counts only the nodelist if no value is stored.
-  fn tracked(s: Settings): int =
+  fn trackedExpected(s: Settings): int =
     if not tracks() then expectedOf(s)
     else if config.promises is Corosync31
       then if barrier == 0 then expectedOf(s with { expectedVotes: None }) else barrier
@@ -283,8 +161,8 @@ machine Votequorum {
 
   // ---------------------------------------------------------------- votes
 
-  fn mine(): Standing = known[self]
-  fn members(): map<Node, Standing> = membersOf(known)
+  fn mine(): NodeRecord = known[self]
+  fn members(): map<Node, NodeRecord> = membersOf(known)
   /// The votes of the members, plus those of the device if it grants them to this node.
   fn total(): int = votesOf(known) + (if DeviceCastsVote in mine().flags then deviceVotes else 0)
   /// The value that corosync-quorumtool shows as "Highest expected".
@@ -313,15 +191,15 @@ machine Votequorum {
 
   fn tieBreakerHere(): bool = match tieBreaker() {
     Off => false
-    Lowest => isHere(lowest)
-    Highest => isHere(highest)
+    Lowest => isMember(lowest)
+    Highest => isMember(highest)
     Listed(order) => match first([n for n in order where n in current]) {
       None => false
       Some(chosen) => no n in before(order, chosen): n in previous
     }
   }
 
-  fn isHere(n: Node?): bool = match n {
+  fn isMember(n: Node?): bool = match n {
     None => false
     Some(one) => one in members()
   }
@@ -342,19 +220,19 @@ machine Votequorum {
     let count = size(members()) + (if deviceVotes > 0 then 1 else 0)
     let least = if config.allowDownscale then max(floor, count) else count
     quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))
-    if byCount and count > 0 { expect(if config.promises is Corosync31 then count else least) }
-    judge()
+    if byCount and count > 0 { setExpected(if config.promises is Corosync31 then count else least) }
+    updateQuorum()
   }
 
-  routine expect(votes: int) {
+  routine setExpected(votes: int) {
     known := { n: if s.member then s with { expected: votes } else s for n, s in known }
   }
 
   /// Decides whether this node is quorate, and announces a change unless a synchronisation is in progress.
-  routine judge() {
+  routine updateQuorum() {
     if waits() and waiting {
       when total() == mine().expected else "waiting for all cluster members"
-      wait(false)
+      setWaiting(false)
     }
     let enough = quorum <= total()
     if enough and not config.tieBreaker is Off {
@@ -365,11 +243,11 @@ machine Votequorum {
     let changed = now != quorate
     quorate := now
     setFlag(Quorate, now)
-    if waits() { wait(not now) }
+    if waits() { setWaiting(not now) }
     if changed and not syncing { announce() }
   }
 
-  routine wait(still: bool) {
+  routine setWaiting(still: bool) {
     waiting := still
     setFlag(WaitingForAll, still)
   }
@@ -391,7 +269,7 @@ machine Votequorum {
       emit QuorumReported(verdict: RingQuorum(ring: ring, members: current, quorate: isQuorate))
     }
   }
-  routine conclude() {
+  routine saveLastQuorum() {
     let isQuorate = quorate and current != {}
     concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)
     concludedVotes := Some(voteCount())
@@ -404,14 +282,14 @@ machine Votequorum {
   on start {
     // corosync 3.1 fails to persist the barrier.
     if config.promises is Corosync31 { barrier := 0 }
-    known[self].expected := tracked(given())
+    known[self].expected := trackedExpected(given())
     floor := mine().expected
     recount(false, false)
   }
 
   /// A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`.
   on Regular(ring: installed, members: view) {
-    if not syncing { conclude() }
+    if not syncing { saveLastQuorum() }
     syncing := true
     heard := {}
     let gone = current - view
@@ -425,23 +303,23 @@ machine Votequorum {
     if size(view) > 1 { setFlag(First, false) }
     let lostMembers = size(view) >= quorum and gone != {}
     let breaksTies = not config.tieBreaker is Off and not tieBreaker() is Off
-    let holdsTieBreaker = breaksTies and size(view) <= quorum and isHere(lowest)
-    if standing and (lostMembers or holdsTieBreaker) { arm shrink }
+    let holdsTieBreaker = breaksTies and size(view) <= quorum and isMember(lowest)
+    if lastManActive and (lostMembers or holdsTieBreaker) { arm shrink }
     previous := current
     current := view
     ring := installed
     awaited := false
     report()
     if registered() and DeviceAlive in mine().flags { awaitDevice() }
-    if config.speaking == AtOnce { introduce() }
+    if config.speaking == AtOnce { sendSyncMessages() }
   }
   on Speak {
     when config.speaking == InTurn else "this node does not wait for Speak"
-    introduce()
+    sendSyncMessages()
   }
   on Turn(service) {
     when synchronised() and service == 5 else "another service has its turn"
-    introduce()
+    sendSyncMessages()
   }
   on Activate(service) {
     when synchronised() and service == 5 else "another service had its turn"
@@ -450,9 +328,9 @@ machine Votequorum {
 
   fn synchronised(): bool = config.speaking == Synchronised
 
-  routine introduce() {
-    say()
-    sayDevice()
+  routine sendSyncMessages() {
+    sendNodeInfo()
+    sendDeviceInfo()
     match deviceName {
       None => ignore "no device is known by name"
       Some(name) => emit Multicast(payload: DeviceRegistration(name: name, registers: true))
@@ -460,12 +338,12 @@ machine Votequorum {
     emit NodeListChanged(ring, members: current)
   }
 
-  routine say() {
+  routine sendNodeInfo() {
     emit Multicast(
       payload: NodeInfo(about: Some(self), votes: mine().votes, expected: mine().expected, flags: mine().flags)
     )
   }
-  routine sayDevice() {
+  routine sendDeviceInfo() {
     if settings.device is Some(_) or deviceVotes > 0 {
       emit Multicast(payload: NodeInfo(about: None, votes: deviceVotes, expected: 0, flags: {}))
     }
@@ -479,7 +357,7 @@ machine Votequorum {
     announce()
   }
   /// Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered.
-  routine activateWhenHeard() {
+  routine activateWhenComplete() {
     if syncing and not synchronised() and not awaited and current subset heard { activate() }
   }
 
@@ -488,17 +366,17 @@ machine Votequorum {
   on Deliver(payload, from: peer) {
     match payload {
       NodeInfo(about, votes, expected, flags) => match about {
-        None => hearDevice(peer, votes)
+        None => receiveDeviceInfo(peer, votes)
         Some(node) => {
           when node == peer else "the message describes another node than its sender"
-          hear(peer, votes, expected, flags)
+          receiveNodeInfo(peer, votes, expected, flags)
           if not synchronised() { heard := heard + { peer } }
-          activateWhenHeard()
+          activateWhenComplete()
         }
       }
       Reconfigure(about, change) => reconfigure(about, change)
       DeviceRegistration(name, registers) => if registers {
-        hearRegistration(peer, name)
+        receiveRegistration(peer, name)
       } else {
         forgetName()
       }
@@ -508,28 +386,28 @@ machine Votequorum {
   }
 
   /// Records a member's `NodeInfo`. An inquorate node adopts the expected votes of a quorate one.
-  routine hear(peer: Node, votes: int, expected: int, flags: set<Flag>) {
+  routine receiveNodeInfo(peer: Node, votes: int, expected: int, flags: set<Flag>) {
     let old = get(known, peer)
     let leaves = Leaving in flags
     let adopts = not quorate and Quorate in flags
     if adopts { known[self].expected := expected }
     let theirs = if Quorate in flags or tracks() then expected else mine().expected
-    known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)
+    known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)
     departed := departed - { peer }
     if votes > 1 {
-      standing := false
+      lastManActive := false
       cancel shrink
     }
     if peer == self or First in flags or old != get(known, peer) {
       recount(adopts or leaves, leaves)
     }
     let peerFlags = known[peer].flags
-    if waits() and Quorate in peerFlags and WaitingForAll not in peerFlags { wait(false) }
+    if waits() and Quorate in peerFlags and WaitingForAll not in peerFlags { setWaiting(false) }
     if peer == self and leaves { emit Leave }
   }
 
   /// Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one.
-  routine hearDevice(peer: Node, votes: int) {
+  routine receiveDeviceInfo(peer: Node, votes: int) {
     when peer in keys(known) else "the node is unknown"
     let adopts = not quorate and Quorate in known[peer].flags
     let now = if adopts then votes else max(deviceVotes, votes)
@@ -538,128 +416,7 @@ machine Votequorum {
     recount(false, false)
   }
 
-  /// Applies a delivered `Reconfigure`. Every member does so, including the sender.
-  routine reconfigure(about: Node?, change: Change) {
-    match change {
-      ExpectedVotes(votes) => {
-        if votes > 0 { expect(votes) }
-        emit ExpectedVotesChanged(expected: mine().expected)
-        floor := votes
-        if tracks() { known[self].expected := max(mine().expected, barrier) }
-        recount(true, false)
-      }
-      NodeVotes(votes) => {
-        match about {
-          None => deviceVotes := votes
-          Some(node) => {
-            when heardOf(node) else "the node is unknown"
-            setVotes(node, votes)
-          }
-        }
-        recount(true, false)
-      }
-      WaitForAllCancelled => {
-        wait(false)
-        recount(false, false)
-      }
-    }
-  }
-
-  /// The expected votes may not be below the votes present, nor so high that a quorate cluster would lose quorum.
-  on SetExpectedVotes(expected) {
-    let fits = expected > 0 and expected >= total() and (not quorate or majority(expected, true) <= total())
-    emit Answered(request: SetExpected, answer: if fits then Ok else InvalidParameter)
-    when fits else "too few, or too many for a quorate cluster"
-    expect(expected)
-    emit Multicast(payload: Reconfigure(about: Some(self), change: ExpectedVotes(expected)))
-  }
-
-  /// The request is refused if the new votes would put quorum out of reach.
-  on SetNodeVotes(node, votes) {
-    if not heardOf(node) { emit Answered(request: SetVotes, answer: NameNotFound) }
-    when heardOf(node) else "no such node was ever a member"
-    let before = (get(known, node) ?? departed[node]).votes
-    setVotes(node, votes)
-    let fits = keepsQuorumInReach(votes)
-    emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
-    if not fits { setVotes(node, before) }
-    when fits else "the votes would put quorum out of reach"
-    emit Multicast(payload: Reconfigure(about: Some(node), change: NodeVotes(votes)))
-  }
-
-  on SetDeviceVotes(votes) {
-    let before = deviceVotes
-    deviceVotes := votes
-    let fits = keepsQuorumInReach(votes)
-    emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
-    if not fits { deviceVotes := before }
-    when fits else "the votes would put quorum out of reach"
-    emit Multicast(payload: Reconfigure(about: None, change: NodeVotes(votes)))
-  }
-
-  fn keepsQuorumInReach(votes: int): bool {
-    let needed = majority(highestExpected(), true)
-    return votes >= 0 and needed >= total() div 2 and needed <= total()
-  }
-  fn heardOf(node: Node): bool = node in keys(known) or node in keys(departed)
-  routine setVotes(node: Node, votes: int) {
-    if node in keys(known) { known[node].votes := votes } else { departed[node].votes := votes }
-  }
-
-  on CancelWaitForAll {
-    // corosync clears the cmap key of the request, and treats that as a change of its configuration.
-    if config.promises is Corosync31 { configureAnew() }
-    emit Multicast(payload: Reconfigure(about: Some(self), change: WaitForAllCancelled))
-  }
-
-  /// A reload may change votes, quorum_votes, expected_votes, two_node and the quorum device (votequorum(5)).
-  on Reload(settings: new, succeeded) {
-    let usable =
-      succeeded
-        and (new.expectedVotes is Some(_) or new.votes != {})
-        and (not standing or canBreakTies(new.votes, new.twoNode))
-    emit Answered(request: ReadConfig, answer: if usable then Ok else InvalidParameter)
-    // If the file was read but is unusable, the node multicasts its unchanged state.
-    if succeeded and not usable {
-      say()
-      sayDevice()
-    }
-    when usable else "the previous configuration stays in effect"
-    // If both two_node and a device are configured, a registered device wins. Otherwise two_node does.
-    let pairs = new.twoNode and not (new.device is Some(_) and registered())
-    settings := new with { twoNode: pairs }
-    operable :=
-      new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)
-    configureAnew()
-  }
-
-  /// Applies `settings` and multicasts the result. This overrides the votes and expected votes that operators have set.
-  routine configureAnew() {
-    let old = mine()
-    known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }
-    floor := mine().expected
-    deviceVotes := votesOfDevice(settings) ?? deviceVotes
-    // A reload never restarts wait_for_all, but ends it if the two_node that implied it is removed.
-    if not waits() { wait(false) }
-    say()
-    sayDevice()
-    if mine().votes != old.votes {
-      emit Multicast(payload: Reconfigure(about: Some(self), change: NodeVotes(mine().votes)))
-    }
-    if mine().expected != old.expected {
-      emit Multicast(payload: Reconfigure(about: Some(self), change: ExpectedVotes(mine().expected)))
-    }
-  }
-
-  /// Only allow_downscale distinguishes a node that leaves cleanly from one that is lost.
-  on ShutDown {
-    if config.allowDownscale {
-      setFlag(Leaving, true)
-      say()
-    } else {
-      emit Leave
-    }
-  }
+  include votequorum/reconfiguration
 
   /// last_man_standing_window has expired. The expected votes fall to the number of members.
   on shrink {
@@ -667,160 +424,7 @@ machine Votequorum {
     recount(true, true)
   }
 
-  /// Delays the activation of the ring until the device has polled on it or timed out.
-  routine awaitDevice() {
-    awaited := true
-    expectPoll(
-      match settings.device {
-        None => 30s
-        Some(d) => d.syncTimeout
-      }
-    )
-    if synchronised() { emit Hold(service: 5) }
-  }
-  routine noLongerAwait() {
-    when awaited else "nothing waits for the device"
-    awaited := false
-    if synchronised() { emit Release(service: 5) }
-    activateWhenHeard()
-  }
+  include votequorum/device
 
-  fn refusal(name: text): Answer =
-    if not operable then Access
-    else if not registered() then NotExist
-    else if deviceName != Some(name) then InvalidParameter
-    else Ok
-
-  /// All nodes share one device name: the first that is registered.
-  on RegisterDevice(name) {
-    let answer =
-      if not operable then Access
-      else if name == "" then InvalidParameter
-      else if registered() then if deviceName == Some(name) then Ok else Exists
-      else if registering is Some(_) then TryAgain
-      else Ok
-    if answer is Ok and not registered() {
-      registering := Some(name)
-      emit Multicast(payload: DeviceRegistration(name: name, registers: true))
-    } else {
-      emit Answered(request: Register, answer: answer)
-    }
-  }
-
-  routine hearRegistration(peer: Node, name: text) {
-    when name != "" else "the device has no name"
-    when peer != self or registering is Some(_) else "this is the node's own repetition for a new ring"
-    deviceName := Some(deviceName ?? name)
-    when peer == self else "another node registered the device"
-    registering := None
-    if deviceName == Some(name) {
-      setFlag(DeviceRegistered, true)
-      sayDevice()
-      say()
-      emit Answered(request: Register, answer: Ok)
-    } else {
-      emit Answered(request: Register, answer: Exists)
-    }
-  }
-
-  on UnregisterDevice(name) {
-    let answer = if not registered() then NotExist else if deviceName != Some(name) then InvalidParameter else Ok
-    emit Answered(request: Unregister, answer: answer)
-    when answer is Ok else "there is no such device"
-    cancel poll
-    known[self].flags := mine().flags - deviceFlags
-    say()
-    emit Multicast(payload: DeviceRegistration(name: name, registers: false))
-    noLongerAwait()
-  }
-  routine forgetName() {
-    if no n, s in members(): DeviceRegistered in s.flags { deviceName := None }
-  }
-
-  on RenameDevice(old, new) {
-    let answer =
-      if not registered() then NotExist else if deviceName != Some(old) or new == "" then InvalidParameter else Ok
-    emit Answered(request: Rename, answer: answer)
-    when answer is Ok else "there is no such device"
-    emit Multicast(payload: DeviceRename(old: old, new: new))
-  }
-
-  /// A poll counts only if it names the current ring, which shows that the device has seen this membership.
-  on PollDevice(name, castsVote, ring: theirs) {
-    let answer = if operable and registered() and theirs != ring then WrongRing else refusal(name)
-    emit Answered(request: Poll, answer: answer)
-    when answer is Ok else "the poll is refused"
-    polledOn := Some(theirs)
-    let old = mine().flags
-    setFlag(DeviceAlive, true)
-    setFlag(DeviceCastsVote, castsVote)
-    if mine().flags != old { say() }
-    expectPoll(
-      match settings.device {
-        None => 10s
-        Some(d) => d.timeout
-      }
-    )
-    noLongerAwait()
-  }
-  routine expectPoll(within: duration) {
-    if not config.steadyDevice { arm poll for within }
-  }
-
-  on SetMasterWins(name, allowed) {
-    let answer = refusal(name)
-    emit Answered(request: AllowMasterWins, answer: answer)
-    when answer is Ok else "there is no such device"
-    let old = mine().flags
-    setFlag(DeviceMasterWins, allowed)
-    if mine().flags != old { say() }
-    masterWins := allowed
-  }
-
-  /// The device did not poll in time, so its vote no longer counts.
-  on poll {
-    when DeviceAlive in mine().flags else "the device is not alive"
-    known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }
-    say()
-    noLongerAwait()
-  }
-
-  on GetQuorum {
-    report()
-    emit VotesReported(
-      votes: concludedVotes ?? voteCount(),
-      nodes: { n: stateOf(n, s) for n, s in departed + known },
-      undecided: if syncing then Some(RingQuorum(ring: ring, members: current, quorate: false)) else None
-    )
-  }
-  on GetInfo(about) {
-    let node = about ?? self
-    if heardOf(node) {
-      inform(node, get(known, node) ?? departed[node])
-    } else {
-      emit NoInfo(node: node)
-    }
-  }
-  fn stateOf(node: Node, s: Standing): NodeState =
-    if s.member then Member else if Leaving in s.flags and node in current then Departing else Dead
-  routine inform(node: Node, s: Standing) {
-    emit Info(
-      node: node,
-      state: stateOf(node, s),
-      votes: s.votes,
-      expected: s.expected,
-      highestExpected: highestExpected(),
-      total: votesOf(known) + (if DeviceCastsVote in s.flags then deviceVotes else 0),
-      quorum: quorum,
-      quorate: quorate,
-      twoNode: pair(),
-      waitForAll: waits(),
-      lastManStanding: standing,
-      autoTieBreaker: not tieBreaker() is Off,
-      allowDownscale: config.allowDownscale,
-      flags: s.flags,
-      deviceName: deviceName,
-      deviceVotes: deviceVotes
-    )
-  }
+  include votequorum/status
 }

@@ -35,7 +35,7 @@ import type { Content, Edit, Remark } from '../../cluster/edits.ts'
 import { bare } from '../../cluster/models/cibs.ts'
 import { type SaveCib, SaveCibShape, type Stale, StaleShape } from '../../cluster/replication.ts'
 import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * Compare-and-swap edits by several writers, across membership changes. Only replication runs, which keeps the state space small.
@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '90ffaedcd0155289a4e65b9a94fac8e870489327262e7de3e3959decad40d061',
+  hash: 'fcc2a70617e534e880084ba345c4857d391fe9c342f096a3808da6322236fc9e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '91a1cecc59a36984bf8af4fb39a00c9de5ebe14b3e23240d6639f20f0b40724e',
+  hash: 'f12ea08a14838aa26b00175d6e16f5cb87967b734e8afdcb2c8df0640be6eec6',
   config: settings.fields,
   phases: [],
   state: rules.state,

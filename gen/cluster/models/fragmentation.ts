@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'f46291679a480acc173447ace8dddbab2dcd62478072715c7622ec4386faf3a5',
+  hash: '5c649b1b8d7648f501621369e3120c085a0a475514acfe20967c16eb0137b785',
   config: settings.fields,
   phases: [],
   state: rules.state,

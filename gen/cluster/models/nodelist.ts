@@ -63,7 +63,7 @@ import {
 } from '../../cluster/nodelist.ts'
 import type { Ending } from '../../cluster/outcomes.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * The nodelist and the real controller on three nodes, whose operator edits their files one by one. Node 3 is listed and
@@ -353,7 +353,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   kind: 'machine',
   name: 'Surroundings',
   module: 'cluster/models/nodelist',
-  hash: 'f7ccde6aab12d94f678b562218c8531ebdff644be05945c3e694273da44df87b',
+  hash: 'd08752b6d14374d18d97f52e2913109dc1796f1648b399db76f9c6bcad8b394a',
   config: settingsOfSurroundings.fields,
   phases: [],
   state: rulesOfSurroundings.state,
@@ -576,7 +576,7 @@ export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
   kind: 'monitor',
   name: 'NodelistLaws',
   module: 'cluster/models/nodelist',
-  hash: '60476b25349b30cf2542e9396ff39b187827e24491773e04ceba31fb0cc4994f',
+  hash: '8c940f908d173562acc036c246fb098d514794c09d3b3cd9a5cfd7fe58ba3f09',
   config: settingsOfNodelistLaws.fields,
   phases: [],
   state: rulesOfNodelistLaws.state,
@@ -680,7 +680,7 @@ export const Silence: Machine<SilenceConfig, SilenceState> = {
   kind: 'monitor',
   name: 'Silence',
   module: 'cluster/models/nodelist',
-  hash: '17a85d1c92b9c2e40b5542ecd813c2bd659022afdad70d4f1ada06d939d6c4d9',
+  hash: '884e009663cd46f361b90a764f1684ea9e318039235bd928b333eef2ad00c6b9',
   config: settingsOfSilence.fields,
   phases: [],
   state: rulesOfSilence.state,

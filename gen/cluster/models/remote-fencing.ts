@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'af3cc817c30a416450e132b0532e5e17a2dcc20acee4150ed4f7dbea953099de',
+  hash: '83b854e20427d54b170454c742bdd1116b2342be6d30be4b0e28c076e3f11e58',
   config: settings.fields,
   phases: [],
   state: rules.state,

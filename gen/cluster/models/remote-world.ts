@@ -63,7 +63,7 @@ import {
   UnlinkedShape,
 } from '../../satellite/satellite.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * The controller's environment with one satellite. Adoption is reduced to the guarantees of `satellite/satellite`: the first member of
@@ -333,7 +333,7 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
   kind: 'machine',
   name: 'Adopter',
   module: 'cluster/models/remote-world',
-  hash: 'efd257467f4e51a48e2079c4c50b6543b10a39b7168a63775b1bb169f27fa7b2',
+  hash: '2bf873a29f34454e502e009c635bccfd3dc16a9ac55217c19a8d1dd6407c6b0a',
   config: settingsOfAdopter.fields,
   phases: [],
   state: rulesOfAdopter.state,
@@ -543,7 +543,7 @@ export const Outpost: Machine<OutpostConfig, OutpostState, {
   kind: 'machine',
   name: 'Outpost',
   module: 'cluster/models/remote-world',
-  hash: '69fc4cd83b2522af011957b17d6aa993612f78934a592ed07f28c6180413ae3f',
+  hash: 'a9f92da389c442f6bdff78685f0e1be5defcbfc2caac782b487cbc8d3255623c',
   config: settingsOfOutpost.fields,
   phases: [],
   state: rulesOfOutpost.state,
@@ -699,7 +699,7 @@ export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   kind: 'monitor',
   name: 'OnSatellite',
   module: 'cluster/models/remote-world',
-  hash: '0349525fdd8c659ab731887748d0f5b22145f3261bc2a0ae003a4c37314931bf',
+  hash: '0ad177eca98fdb9441774efa94c8a38bc859897069a882370eb2b83630a2ede3',
   config: settingsOfOnSatellite.fields,
   phases: [],
   state: rulesOfOnSatellite.state,

@@ -19,18 +19,18 @@ import { List, type Rec, type SortedSet, maker, same } from '../../../src/core/v
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../../cluster/controller.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /** Checks that EVS and votequorum on two nodes refine `Room`, the abstract ring of the controller's models. */
 
 const file = 'spec/cluster/models/ring-refinement.mu'
 
-/** spec/cluster/models/ring-refinement.mu:12 */
+/** spec/cluster/models/ring-refinement.mu:13 */
 export type Utter = Rec & { readonly kind: 'Utter' }
 
 /**
  * A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
- * (spec/cluster/models/ring-refinement.mu:15)
+ * (spec/cluster/models/ring-refinement.mu:16)
  */
 export type Seen = Rec & {
   readonly members: SortedSet<NodeId>
@@ -117,7 +117,7 @@ function react(name: string): Reaction<OnlookerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ring-refinement.mu:32 */
+/** spec/cluster/models/ring-refinement.mu:33 */
 function onUtter(x: OnlookerWork): void {
   const { state } = x
   // each node sends one message, on a synchronised ring of both
@@ -126,7 +126,7 @@ function onUtter(x: OnlookerWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:38 */
+/** spec/cluster/models/ring-refinement.mu:39 */
 function onRegular(x: OnlookerWork, { members }: Regular): void {
   const { state } = x
   state.syncing = x.wrote(5, true)
@@ -134,13 +134,13 @@ function onRegular(x: OnlookerWork, { members }: Regular): void {
   state.latest = x.wrote(7, alter(state.latest, { members, heard: List.of<NodeId>() }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:43 */
+/** spec/cluster/models/ring-refinement.mu:44 */
 function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
   const { state } = x
   see(x, alter(state.latest, { quorate }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:44 */
+/** spec/cluster/models/ring-refinement.mu:45 */
 function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   if (x.asked(8, same(msg, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
@@ -150,7 +150,7 @@ function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): vo
   }
 }
 
-/** spec/cluster/models/ring-refinement.mu:51 */
+/** spec/cluster/models/ring-refinement.mu:52 */
 function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   state.ring = x.wrote(10, done2)
@@ -158,7 +158,7 @@ function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   see(x, state.latest)
 }
 
-/** spec/cluster/models/ring-refinement.mu:56 */
+/** spec/cluster/models/ring-refinement.mu:57 */
 function see(x: OnlookerWork, now: Seen): void {
   const { state } = x
   state.latest = x.wrote(0, now)
@@ -174,18 +174,18 @@ const settings: Settings<OnlookerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'latest := now', field: 'latest' },
-  /* 1 */ { kind: 'if', file, line: 58, column: 8, text: 'not syncing' },
-  /* 2 */ { kind: 'assign', file, line: 58, column: 22, text: 'synced := now', field: 'synced' },
-  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
-  /* 4 */ { kind: 'assign', file, line: 35, column: 5, text: 'uttered := true', field: 'uttered' },
-  /* 5 */ { kind: 'assign', file, line: 39, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 6 */ { kind: 'assign', file, line: 40, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
-  /* 7 */ { kind: 'assign', file, line: 41, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
-  /* 8 */ { kind: 'if', file, line: 45, column: 8, text: 'msg == GoesOn(ring) and not syncing' },
-  /* 9 */ { kind: 'assign', file, line: 48, column: 7, text: 'carried := true', field: 'carried' },
-  /* 10 */ { kind: 'assign', file, line: 52, column: 5, text: 'ring := done', field: 'ring' },
-  /* 11 */ { kind: 'assign', file, line: 53, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'latest := now', field: 'latest' },
+  /* 1 */ { kind: 'if', file, line: 59, column: 8, text: 'not syncing' },
+  /* 2 */ { kind: 'assign', file, line: 59, column: 22, text: 'synced := now', field: 'synced' },
+  /* 3 */ { kind: 'when', file, line: 34, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
+  /* 4 */ { kind: 'assign', file, line: 36, column: 5, text: 'uttered := true', field: 'uttered' },
+  /* 5 */ { kind: 'assign', file, line: 40, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 6 */ { kind: 'assign', file, line: 41, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
+  /* 7 */ { kind: 'assign', file, line: 42, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
+  /* 8 */ { kind: 'if', file, line: 46, column: 8, text: 'msg == GoesOn(ring) and not syncing' },
+  /* 9 */ { kind: 'assign', file, line: 49, column: 7, text: 'carried := true', field: 'carried' },
+  /* 10 */ { kind: 'assign', file, line: 53, column: 5, text: 'ring := done', field: 'ring' },
+  /* 11 */ { kind: 'assign', file, line: 54, column: 5, text: 'syncing := false', field: 'syncing' },
 ]
 
 const rules: Rules<OnlookerConfig, OnlookerState> = {
@@ -205,7 +205,7 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
 
 /**
  * Stands in for the controller, above the abstract or the real ring.
- * (spec/cluster/models/ring-refinement.mu:18)
+ * (spec/cluster/models/ring-refinement.mu:19)
  */
 export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   hears: Utter | Regular | QuorumChanged | Announced | SyncDone,
@@ -215,7 +215,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '3a303e34463f08274315c2d17335b46ae6af1f75198054009061c739ce9656ea',
+  hash: '7233b6c0111175b30acff347d931701fe341148dc0230f368cbbb22bd32b4175',
   config: settings.fields,
   phases: [],
   state: rules.state,

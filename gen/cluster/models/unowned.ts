@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '03dd6b39265c2d009498f3179362d897e4a873dae745b14bf524f1ff1b85ce8f',
+  hash: '945c836fca3a55277aff8f415f7be2d5c19f7b3ac64c117ab32aab205d429d97',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -103,7 +103,7 @@ import {
   StoredShape,
 } from '../../cluster/replication.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * The environment of the controller's models: machines whose resources outlive the daemon, agents, disks and an operator.
@@ -210,7 +210,7 @@ export type Wish =
 /** spec/cluster/models/world.mu:55 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:413) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:409) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const SaidShape: RecordShape = {
@@ -536,12 +536,12 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:89 */
+/** spec/cluster/models/world.mu:85 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(14, has(state.off, peer))) {
     state.off = x.wrote(15, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(16, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '92:22')))
+    state.boots = x.wrote(16, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '88:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
@@ -552,7 +552,7 @@ function onHere(x: RoomWork, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/world.mu:102 */
+/** spec/cluster/models/world.mu:98 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(19, without(state.dying, setOf<NodeId>([peer])))
@@ -565,18 +565,18 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/cluster/models/world.mu:108 */
+/** spec/cluster/models/world.mu:104 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/world.mu:109 */
+/** spec/cluster/models/world.mu:105 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(23, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/world.mu:110 */
+/** spec/cluster/models/world.mu:106 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
@@ -584,14 +584,14 @@ function onMend(x: RoomWork): void {
     24,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '111:38'), valueAt(state.rings, b, '111:50'))
+        b => !same(valueAt(state.rings, a, '107:38'), valueAt(state.rings, b, '107:50'))
       )
     ),
   )) return x.refuse(24)
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/world.mu:114 */
+/** spec/cluster/models/world.mu:110 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
@@ -599,7 +599,7 @@ function onKillAll(x: RoomWork): void {
     25,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '115:38'), valueAt(state.rings, b, '115:50'))
+        b => same(valueAt(state.rings, a, '111:38'), valueAt(state.rings, b, '111:50'))
       )
     ),
   )) return x.refuse(25)
@@ -609,17 +609,17 @@ function onKillAll(x: RoomWork): void {
   state.rounds = x.wrote(28, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/cluster/models/world.mu:121 */
+/** spec/cluster/models/world.mu:117 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/world.mu:122 */
+/** spec/cluster/models/world.mu:118 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/world.mu:162 */
+/** spec/cluster/models/world.mu:158 */
 function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
   const { state } = x
   // too late: the next ring synchronises again
@@ -628,12 +628,12 @@ function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
   state.rounds = x.wrote(30, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
   let words: List<Said> = List.of<Said>()
   for (let turn = 0; x.asked(31, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '167:5')
+    round(turn, 100, '163:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '169:35'), 0, '169:35'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '165:35'), 0, '165:35'), from: n })),
       ),
     )
     state.rounds = x.wrote(
@@ -641,8 +641,8 @@ function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '170:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '170:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '166:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '166:46'), 1)] as const
           ),
         ),
       ),
@@ -658,7 +658,7 @@ function onCarry(x: RoomWork, { ring, word: msg }: Carry, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/world.mu:124 */
+/** spec/cluster/models/world.mu:120 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -678,16 +678,16 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/world.mu:136 */
+/** spec/cluster/models/world.mu:132 */
 function darken(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '139:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '135:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/world.mu:143 */
+/** spec/cluster/models/world.mu:139 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
@@ -696,7 +696,7 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/world.mu:148 */
+/** spec/cluster/models/world.mu:144 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -707,27 +707,27 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/world.mu:154 */
+/** spec/cluster/models/world.mu:150 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(11, int(state.highest + 1, '155:16'))
-  const ring = Ring$({ rep: min(view, '156:26'), seq: state.highest })
+  state.highest = x.wrote(11, int(state.highest + 1, '151:16'))
+  const ring = Ring$({ rep: min(view, '152:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(12, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.rounds = x.wrote(13, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/world.mu:87 */
+/** spec/cluster/models/world.mu:83 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '87:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '83:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/world.mu:181 */
+/** spec/cluster/models/world.mu:177 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '182:68'))).map(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '178:68'))).map(
       ([n, queue]) => n
     ),
   )
@@ -745,42 +745,42 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 126, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 127, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 130, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 131, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 132, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 137, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 140, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 144, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 150, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 151, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'if', file, line: 152, column: 8, text: 'others != {}' },
-  /* 11 */ { kind: 'assign', file, line: 155, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 158, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 13 */ { kind: 'assign', file, line: 159, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 14 */ { kind: 'if', file, line: 90, column: 8, text: 'peer in off' },
-  /* 15 */ { kind: 'assign', file, line: 91, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 16 */ { kind: 'assign', file, line: 92, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 17 */ { kind: 'if', file, line: 96, column: 8, text: 'peer in config.outside' },
-  /* 18 */ { kind: 'assign', file, line: 97, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 19 */ { kind: 'assign', file, line: 103, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 20 */ { kind: 'assign', file, line: 104, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 21 */ { kind: 'if', file, line: 105, column: 8, text: 'peer in keys(switched)' },
-  /* 22 */ { kind: 'if', file, line: 106, column: 8, text: 'peer in keys(rings)' },
-  /* 23 */ { kind: 'assign', file, line: 109, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 24 */ { kind: 'when', file, line: 111, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 25 */ { kind: 'when', file, line: 115, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 26 */ { kind: 'assign', file, line: 117, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 27 */ { kind: 'assign', file, line: 118, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 28 */ { kind: 'assign', file, line: 119, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 29 */ { kind: 'when', file, line: 163, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
-  /* 30 */ { kind: 'assign', file, line: 165, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 31 */ { kind: 'while', file, line: 167, column: 11, text: 'due(view) != {}' },
-  /* 32 */ { kind: 'assign', file, line: 170, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 33 */ { kind: 'when', file, line: 172, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 34 */ { kind: 'if', file, line: 173, column: 8, text: 'peer in torn' },
-  /* 35 */ { kind: 'assign', file, line: 174, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 0 */ { kind: 'assign', file, line: 122, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 123, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 126, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 127, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 128, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 133, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 136, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 140, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 146, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 147, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'if', file, line: 148, column: 8, text: 'others != {}' },
+  /* 11 */ { kind: 'assign', file, line: 151, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 154, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 13 */ { kind: 'assign', file, line: 155, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 14 */ { kind: 'if', file, line: 86, column: 8, text: 'peer in off' },
+  /* 15 */ { kind: 'assign', file, line: 87, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 16 */ { kind: 'assign', file, line: 88, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 17 */ { kind: 'if', file, line: 92, column: 8, text: 'peer in config.outside' },
+  /* 18 */ { kind: 'assign', file, line: 93, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 19 */ { kind: 'assign', file, line: 99, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 20 */ { kind: 'assign', file, line: 100, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 21 */ { kind: 'if', file, line: 101, column: 8, text: 'peer in keys(switched)' },
+  /* 22 */ { kind: 'if', file, line: 102, column: 8, text: 'peer in keys(rings)' },
+  /* 23 */ { kind: 'assign', file, line: 105, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 24 */ { kind: 'when', file, line: 107, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 25 */ { kind: 'when', file, line: 111, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 26 */ { kind: 'assign', file, line: 113, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 27 */ { kind: 'assign', file, line: 114, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 28 */ { kind: 'assign', file, line: 115, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 29 */ { kind: 'when', file, line: 159, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
+  /* 30 */ { kind: 'assign', file, line: 161, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 31 */ { kind: 'while', file, line: 163, column: 11, text: 'due(view) != {}' },
+  /* 32 */ { kind: 'assign', file, line: 166, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 33 */ { kind: 'when', file, line: 168, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 34 */ { kind: 'if', file, line: 169, column: 8, text: 'peer in torn' },
+  /* 35 */ { kind: 'assign', file, line: 170, column: 7, text: 'torn := {}', field: 'torn' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -810,7 +810,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /**
  * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/world.mu:66)
+ * (spec/cluster/models/world.mu:62)
  */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Mend | KillAll | Unplug,
@@ -820,7 +820,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/world',
-  hash: '745671ec81b03a433b1bee463ae8adcd117adc609303cbe73cfc5e1f26aa749a',
+  hash: '88e4f1f14465c1a2cd54243e8f318c1d1b65fbaf14fd9b2314d43baeeefa330c',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -901,26 +901,26 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:207 */
+/** spec/cluster/models/world.mu:203 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/world.mu:208 */
+/** spec/cluster/models/world.mu:204 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/world.mu:212 */
+/** spec/cluster/models/world.mu:208 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, word: msg }), config.room)
 }
 
-/** spec/cluster/models/world.mu:213 */
+/** spec/cluster/models/world.mu:209 */
 function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   const { state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // the input is for an earlier incarnation
@@ -929,7 +929,7 @@ function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/world.mu:217 */
+/** spec/cluster/models/world.mu:213 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
@@ -946,18 +946,18 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '229:17') - 1, '229:17'),
+    expected: int(int(2 * config.quorum, '225:17') - 1, '225:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/cluster/models/world.mu:234 */
+/** spec/cluster/models/world.mu:230 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/world.mu:235 */
+/** spec/cluster/models/world.mu:231 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(7, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
@@ -972,7 +972,7 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/world.mu:246 */
+/** spec/cluster/models/world.mu:242 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(8, state.welcomed)) return x.refuse(8) // the input is for an earlier incarnation
@@ -983,27 +983,27 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/cluster/models/world.mu:250 */
+/** spec/cluster/models/world.mu:246 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/cluster/models/world.mu:252 */
+/** spec/cluster/models/world.mu:248 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/world.mu:253 */
+/** spec/cluster/models/world.mu:249 */
 function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/world.mu:254 */
+/** spec/cluster/models/world.mu:250 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/world.mu:255 */
+/** spec/cluster/models/world.mu:251 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -1029,16 +1029,16 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 256, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 209, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 214, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 3 */ { kind: 'when', file, line: 218, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 219, column: 5, text: 'current := ring', field: 'current' },
-  /* 5 */ { kind: 'assign', file, line: 222, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 6 */ { kind: 'if', file, line: 223, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'if', file, line: 236, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 8 */ { kind: 'when', file, line: 247, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 9 */ { kind: 'if', file, line: 248, column: 8, text: 'config.slow' },
+  /* 0 */ { kind: 'when', file, line: 252, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 205, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 210, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 3 */ { kind: 'when', file, line: 214, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 215, column: 5, text: 'current := ring', field: 'current' },
+  /* 5 */ { kind: 'assign', file, line: 218, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 6 */ { kind: 'if', file, line: 219, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'if', file, line: 232, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 8 */ { kind: 'when', file, line: 243, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 9 */ { kind: 'if', file, line: 244, column: 8, text: 'config.slow' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1052,7 +1052,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/world.mu:188) */
+/** A node's end of the ring, and its fence devices. (spec/cluster/models/world.mu:184) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: Announce | Survey | Shoot | Kill | Released,
   emits: Dark | Booted | Announced | Regular | QuorumsIntersect | QuorumChanged | SyncDone | Surveyed | Shot,
@@ -1061,7 +1061,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/world',
-  hash: 'aaf3afbb955d16b02377b97e1f204a129f908af2e5933333b90d5277fbe6a2a9',
+  hash: 'eb97eeac493d6d20750712e084228b9fe969f7bdd2d0658681b85caa6290f4d1',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1127,20 +1127,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:289 */
+/** spec/cluster/models/world.mu:285 */
 function onStartOfFragileDisk(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/cluster/models/world.mu:290 */
+/** spec/cluster/models/world.mu:286 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/cluster/models/world.mu:294 */
+/** spec/cluster/models/world.mu:290 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -1155,9 +1155,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 291, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 292, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 295, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 287, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 288, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 291, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -1170,7 +1170,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:284) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:280) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -1179,7 +1179,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '8d922362241085c9959647e276e717d61bca9be44f7d2a87b88822c58b3a3fda',
+  hash: '734d2a0738f936cb32d58c4b9f8d6ea14ea563a3e9864abf5b9e22c9fcaffc7f',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -1268,7 +1268,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:344 */
+/** spec/cluster/models/world.mu:340 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(6, boots !== state.boot)) return x.refuse(6) // only the daemon has restarted
@@ -1280,7 +1280,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, 'promote')
 }
 
-/** spec/cluster/models/world.mu:353 */
+/** spec/cluster/models/world.mu:349 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(11, state.active)) {
@@ -1288,7 +1288,7 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:356 */
+/** spec/cluster/models/world.mu:352 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(12, job.name !== 'web' && job.task !== 'start')) {
@@ -1315,7 +1315,7 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:374 */
+/** spec/cluster/models/world.mu:370 */
 function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   const { state } = x
   if (x.asked(20, has(changed, 'web'))) {
@@ -1323,17 +1323,17 @@ function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   }
 }
 
-/** spec/cluster/models/world.mu:377 */
+/** spec/cluster/models/world.mu:373 */
 function onCompareParameters(x: TrialsWork, { place, instances }: CompareParameters): void {
   x.emit(ParametersCompared$({ kind: 'ParametersCompared', place, reloadable: instances }))
 }
 
-/** spec/cluster/models/world.mu:378 */
+/** spec/cluster/models/world.mu:374 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:379 */
+/** spec/cluster/models/world.mu:375 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(22, state.doing !== null)) return x.refuse(22) // it does nothing
@@ -1341,20 +1341,20 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:405 */
+/** spec/cluster/models/world.mu:401 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(24, true)
 }
 
-/** spec/cluster/models/world.mu:406 */
+/** spec/cluster/models/world.mu:402 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(25, state.active)) return x.refuse(25) // it does not run
   act(x, 'stop')
 }
 
-/** spec/cluster/models/world.mu:384 */
+/** spec/cluster/models/world.mu:380 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(0, state.doing !== null)) return // it was stopped
@@ -1374,7 +1374,7 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:394 */
+/** spec/cluster/models/world.mu:390 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -1409,32 +1409,32 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 385, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 1 */ { kind: 'assign', file, line: 386, column: 5, text: 'doing := None', field: 'doing' },
-  /* 2 */ { kind: 'if', file, line: 389, column: 8, text: 'failing' },
-  /* 3 */ { kind: 'assign', file, line: 389, column: 18, text: 'fails := false', field: 'fails' },
-  /* 4 */ { kind: 'assign', file, line: 402, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 403, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 6 */ { kind: 'when', file, line: 345, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 7 */ { kind: 'assign', file, line: 346, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 8 */ { kind: 'assign', file, line: 347, column: 5, text: 'active := false', field: 'active' },
-  /* 9 */ { kind: 'assign', file, line: 348, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 10 */ { kind: 'when', file, line: 349, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 11 */ { kind: 'if', file, line: 354, column: 8, text: 'active' },
-  /* 12 */ { kind: 'if', file, line: 357, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 13 */ { kind: 'when', file, line: 360, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 14 */ { kind: 'if', file, line: 363, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 15 */ { kind: 'assign', file, line: 369, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 16 */ { kind: 'if', file, line: 370, column: 8, text: 'job.task == "start" and redefined' },
-  /* 17 */ { kind: 'assign', file, line: 370, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
-  /* 18 */ { kind: 'if', file, line: 371, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 19 */ { kind: 'assign', file, line: 371, column: 50, text: 'redefined := false', field: 'redefined' },
-  /* 20 */ { kind: 'if', file, line: 375, column: 8, text: '"web" in changed' },
-  /* 21 */ { kind: 'assign', file, line: 375, column: 27, text: 'redefined := true', field: 'redefined' },
-  /* 22 */ { kind: 'when', file, line: 380, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 23 */ { kind: 'assign', file, line: 381, column: 5, text: 'fails := true', field: 'fails' },
-  /* 24 */ { kind: 'assign', file, line: 405, column: 13, text: 'fails := true', field: 'fails' },
-  /* 25 */ { kind: 'when', file, line: 407, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'when', file, line: 381, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 1 */ { kind: 'assign', file, line: 382, column: 5, text: 'doing := None', field: 'doing' },
+  /* 2 */ { kind: 'if', file, line: 385, column: 8, text: 'failing' },
+  /* 3 */ { kind: 'assign', file, line: 385, column: 18, text: 'fails := false', field: 'fails' },
+  /* 4 */ { kind: 'assign', file, line: 398, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 399, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 6 */ { kind: 'when', file, line: 341, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 7 */ { kind: 'assign', file, line: 342, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 8 */ { kind: 'assign', file, line: 343, column: 5, text: 'active := false', field: 'active' },
+  /* 9 */ { kind: 'assign', file, line: 344, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 10 */ { kind: 'when', file, line: 345, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 11 */ { kind: 'if', file, line: 350, column: 8, text: 'active' },
+  /* 12 */ { kind: 'if', file, line: 353, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 13 */ { kind: 'when', file, line: 356, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 14 */ { kind: 'if', file, line: 359, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 15 */ { kind: 'assign', file, line: 365, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 16 */ { kind: 'if', file, line: 366, column: 8, text: 'job.task == "start" and redefined' },
+  /* 17 */ { kind: 'assign', file, line: 366, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
+  /* 18 */ { kind: 'if', file, line: 367, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 19 */ { kind: 'assign', file, line: 367, column: 50, text: 'redefined := false', field: 'redefined' },
+  /* 20 */ { kind: 'if', file, line: 371, column: 8, text: '"web" in changed' },
+  /* 21 */ { kind: 'assign', file, line: 371, column: 27, text: 'redefined := true', field: 'redefined' },
+  /* 22 */ { kind: 'when', file, line: 376, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 23 */ { kind: 'assign', file, line: 377, column: 5, text: 'fails := true', field: 'fails' },
+  /* 24 */ { kind: 'assign', file, line: 401, column: 13, text: 'fails := true', field: 'fails' },
+  /* 25 */ { kind: 'when', file, line: 403, column: 10, text: 'active', reason: 'it does not run' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1454,7 +1454,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time. The start of any other resource never ends.
- * (spec/cluster/models/world.mu:318)
+ * (spec/cluster/models/world.mu:314)
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Run | Reconfigured | CompareParameters | Break | Fail | Die,
@@ -1464,7 +1464,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '52c4fe30e62240448adccd57a18c50cb0e69f673c470aa5292f80f24c305d00e',
+  hash: 'b90514c8670ba5103dba4aa97b1b8360c0bf96f3d155db463d04b20dbb291062',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -1522,7 +1522,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:426 */
+/** spec/cluster/models/world.mu:422 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1568,18 +1568,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:446 */
+/** spec/cluster/models/world.mu:442 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '447:66'), '447:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '443:66'), '443:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:443 */
+/** spec/cluster/models/world.mu:439 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1600,9 +1600,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 427, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 447, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 447, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 423, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 443, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 443, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1617,13 +1617,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:416)
+ * (spec/cluster/models/world.mu:412)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '42d672076ce14ea568af2b5441b3a28ec56fa8239016d6e045dafb25d6a3ab7b',
+  hash: 'c10f3d69cfbd4099a5797289c3fc5538bee018a2d8b1ae7ad59b74f20b26ff08',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1677,7 +1677,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:459 */
+/** spec/cluster/models/world.mu:455 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1686,13 +1686,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:462 */
+/** spec/cluster/models/world.mu:458 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:463 */
+/** spec/cluster/models/world.mu:459 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1704,9 +1704,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 460, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 462, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 463, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 456, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 458, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 459, column: 41, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1718,12 +1718,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:455 */
+/** spec/cluster/models/world.mu:451 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '3b66fe0e5a024f3e818b5341579446af28d90dd389ca10bc032d50c4c29033de',
+  hash: '82c82e3897c4778c2045b2cfa72e066245faa953e9edef4af38abf41fc886108',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

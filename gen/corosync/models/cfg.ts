@@ -363,7 +363,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   kind: 'machine',
   name: 'CfgClients',
   module: 'corosync/models/cfg',
-  hash: 'd7e1a5518a600100a522edd8b58b52b4878e663b968451181cdfbcf2b037947d',
+  hash: '366698b632f05133b5385c07c07f3fe9f797649103e933a56fe388620db6475d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -55,7 +55,7 @@ import {
 } from '../../groups/cpg.ts'
 import { type Tick, TickShape } from '../../totem/models/simulated.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * Simulations of complete nodes: the ring, packing into datagrams, synchronisation, process groups and votequorum. A client on each
@@ -67,20 +67,20 @@ const { int, itemAt, mod, valueAt } = partialOps(file)
 
 /**
  * The client on this node sends its next message, or first joins the group.
- * (spec/corosync/models/simulated.mu:17)
+ * (spec/corosync/models/simulated.mu:18)
  */
 export type Call = Rec & { readonly kind: 'Call' }
 
-/** The client leaves cleanly (`Quit`) or disconnects (`Vanish`). (spec/corosync/models/simulated.mu:19) */
+/** The client leaves cleanly (`Quit`) or disconnects (`Vanish`). (spec/corosync/models/simulated.mu:20) */
 export type Quit = Rec & { readonly kind: 'Quit' }
 
-/** spec/corosync/models/simulated.mu:20 */
+/** spec/corosync/models/simulated.mu:21 */
 export type Vanish = Rec & { readonly kind: 'Vanish' }
 
-/** A receiving node, and the node that it receives from. (spec/corosync/models/simulated.mu:62) */
+/** A receiving node, and the node that it receives from. (spec/corosync/models/simulated.mu:63) */
 export type Ear = Rec & { readonly node: NodeId; readonly of: NodeId }
 
-/** Whether a node is quorate, and its membership. (spec/corosync/models/simulated.mu:123) */
+/** Whether a node is quorate, and its membership. (spec/corosync/models/simulated.mu:124) */
 export type Verdict = Rec & { readonly quorate: boolean; readonly members: SortedSet<NodeId> }
 
 export const CallShape: RecordShape = { kind: 'record', name: 'Call', tag: true, fields: [] }
@@ -161,14 +161,14 @@ function reactOfGroupCaller(name: string): Reaction<GroupCallerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:31 */
+/** spec/corosync/models/simulated.mu:32 */
 function onCall(x: GroupCallerWork): void {
   const { state } = x
   if (x.asked(0, state.here)) {
     x.emit(CpgMcast$({
       kind: 'CpgMcast',
       client: 1,
-      body: itemAt(words, mod(state.said, size(words), '33:44'), '33:38'),
+      body: itemAt(words, mod(state.said, size(words), '34:44'), '34:38'),
       size: 1,
     }))
   } else {
@@ -178,14 +178,14 @@ function onCall(x: GroupCallerWork): void {
   }
 }
 
-/** spec/corosync/models/simulated.mu:40 */
+/** spec/corosync/models/simulated.mu:41 */
 function onQuit(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(3, state.here)) return x.refuse(3) // it is in no group
   x.emit(CpgLeave$({ kind: 'CpgLeave', client: 1 }))
 }
 
-/** spec/corosync/models/simulated.mu:44 */
+/** spec/corosync/models/simulated.mu:45 */
 function onVanish(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(4, state.here)) return x.refuse(4) // it is in no group
@@ -194,18 +194,18 @@ function onVanish(x: GroupCallerWork): void {
   x.emit(CpgFinalize$({ kind: 'CpgFinalize', client: 1 }))
 }
 
-/** spec/corosync/models/simulated.mu:50 */
+/** spec/corosync/models/simulated.mu:51 */
 function onCpgAnswer(x: GroupCallerWork, { result }: CpgAnswer): void {
   const { state } = x
   if (x.asked(7, result === 'Ok' && state.here)) {
-    state.said = x.wrote(8, int(state.said + 1, '51:40'))
+    state.said = x.wrote(8, int(state.said + 1, '52:40'))
   }
   if (x.asked(9, result !== 'Ok' && !state.here)) {
     state.asked = x.wrote(10, false)
   }
 }
 
-/** spec/corosync/models/simulated.mu:54 */
+/** spec/corosync/models/simulated.mu:55 */
 function onCpgConfchg(x: GroupCallerWork, { members }: CpgConfchg): void {
   const { self, state } = x
   const now = members.items.some(m => m.node === self && m.pid === 7)
@@ -222,20 +222,20 @@ const settingsOfGroupCaller: Settings<GroupCallerConfig> = {
 }
 
 const sitesOfGroupCaller: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 32, column: 8, text: 'here' },
-  /* 1 */ { kind: 'when', file, line: 35, column: 12, text: 'not asked', reason: 'it is on its way in' },
-  /* 2 */ { kind: 'assign', file, line: 36, column: 7, text: 'asked := true', field: 'asked' },
-  /* 3 */ { kind: 'when', file, line: 41, column: 10, text: 'here', reason: 'it is in no group' },
-  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'here', reason: 'it is in no group' },
-  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'here := false', field: 'here' },
-  /* 6 */ { kind: 'assign', file, line: 47, column: 5, text: 'asked := false', field: 'asked' },
-  /* 7 */ { kind: 'if', file, line: 51, column: 8, text: 'result == Ok and here' },
-  /* 8 */ { kind: 'assign', file, line: 51, column: 32, text: 'said := said + 1', field: 'said' },
-  /* 9 */ { kind: 'if', file, line: 52, column: 8, text: 'result != Ok and not here' },
-  /* 10 */ { kind: 'assign', file, line: 52, column: 36, text: 'asked := false', field: 'asked' },
-  /* 11 */ { kind: 'if', file, line: 56, column: 8, text: 'here and not now' },
-  /* 12 */ { kind: 'assign', file, line: 56, column: 27, text: 'asked := false', field: 'asked' },
-  /* 13 */ { kind: 'assign', file, line: 57, column: 5, text: 'here := now', field: 'here' },
+  /* 0 */ { kind: 'if', file, line: 33, column: 8, text: 'here' },
+  /* 1 */ { kind: 'when', file, line: 36, column: 12, text: 'not asked', reason: 'it is on its way in' },
+  /* 2 */ { kind: 'assign', file, line: 37, column: 7, text: 'asked := true', field: 'asked' },
+  /* 3 */ { kind: 'when', file, line: 42, column: 10, text: 'here', reason: 'it is in no group' },
+  /* 4 */ { kind: 'when', file, line: 46, column: 10, text: 'here', reason: 'it is in no group' },
+  /* 5 */ { kind: 'assign', file, line: 47, column: 5, text: 'here := false', field: 'here' },
+  /* 6 */ { kind: 'assign', file, line: 48, column: 5, text: 'asked := false', field: 'asked' },
+  /* 7 */ { kind: 'if', file, line: 52, column: 8, text: 'result == Ok and here' },
+  /* 8 */ { kind: 'assign', file, line: 52, column: 32, text: 'said := said + 1', field: 'said' },
+  /* 9 */ { kind: 'if', file, line: 53, column: 8, text: 'result != Ok and not here' },
+  /* 10 */ { kind: 'assign', file, line: 53, column: 36, text: 'asked := false', field: 'asked' },
+  /* 11 */ { kind: 'if', file, line: 57, column: 8, text: 'here and not now' },
+  /* 12 */ { kind: 'assign', file, line: 57, column: 27, text: 'asked := false', field: 'asked' },
+  /* 13 */ { kind: 'assign', file, line: 58, column: 5, text: 'here := now', field: 'here' },
 ]
 
 const rulesOfGroupCaller: Rules<GroupCallerConfig, GroupCallerState> = {
@@ -249,7 +249,7 @@ const rulesOfGroupCaller: Rules<GroupCallerConfig, GroupCallerState> = {
   draft: (before, write) => produce<GroupCallerState, Open<GroupCallerState>>(before, write),
 }
 
-/** spec/corosync/models/simulated.mu:25 */
+/** spec/corosync/models/simulated.mu:26 */
 export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   hears: Call | Quit | Vanish | CpgAnswer | CpgConfchg,
   emits: CpgMcast | CpgJoin | CpgLeave | CpgFinalize,
@@ -258,7 +258,7 @@ export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   kind: 'machine',
   name: 'GroupCaller',
   module: 'corosync/models/simulated',
-  hash: '3212672eb4fd40be1f7dcdd157dd0ec6d6f3daa58c2e3b2457af6892ba87f5c0',
+  hash: 'd01d86e7b31509a7450efe9291c3d7a4148fe8dd736645c4350b4ed7b154a99b',
   config: settingsOfGroupCaller.fields,
   phases: [],
   state: rulesOfGroupCaller.state,
@@ -323,27 +323,27 @@ function reactOfCalls(name: string): Reaction<CallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:74 */
+/** spec/corosync/models/simulated.mu:75 */
 function onCpgLeave(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(2, union(state.quit, setOf<NodeId>([node])))
 }
 
-/** spec/corosync/models/simulated.mu:75 */
+/** spec/corosync/models/simulated.mu:76 */
 function onCpgFinalize(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(3, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/corosync/models/simulated.mu:79 */
+/** spec/corosync/models/simulated.mu:80 */
 function onCrash(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(4, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/corosync/models/simulated.mu:88 */
+/** spec/corosync/models/simulated.mu:89 */
 function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg, node: NodeId): void {
   const { state } = x
   const came = setOf<NodeId>(joined.items.map(j => j.node))
@@ -368,13 +368,13 @@ function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg
   state.next = x.wrote(10, keepPairs(state.next, (e, i) => e.node !== node || has(without(now, came), e.of)))
 }
 
-/** spec/corosync/models/simulated.mu:104 */
+/** spec/corosync/models/simulated.mu:105 */
 function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   x.assert(11, 'member', has(get(state.views, node) ?? emptySet<NodeId>(), from2))
   const ear = Ear$({ node, of: from2 })
   const heard = new List<number>(
-    indices(words).items.filter(i => itemAt(words, i, '107:50') === itemAt(parts, 0, '107:62')),
+    indices(words).items.filter(i => itemAt(words, i, '108:50') === itemAt(parts, 0, '108:62')),
   )
   x.assert(12, 'whole', size(parts) === 1 && size(heard) !== 0)
   const due = get(state.next, ear)
@@ -383,11 +383,11 @@ function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: No
   }
   state.next = x.wrote(
     14,
-    put(state.next, ear, mod(int(itemAt(heard, 0, '113:19') + 1, '113:19'), size(words), '113:18')),
+    put(state.next, ear, mod(int(itemAt(heard, 0, '114:19') + 1, '114:19'), size(words), '114:18')),
   )
 }
 
-/** spec/corosync/models/simulated.mu:116 */
+/** spec/corosync/models/simulated.mu:117 */
 function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -396,13 +396,13 @@ function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
     quiet < 10000 ||
       parts.items.every(
         part => intersect(part, keysOf(state.views)).items.every(
-          n => same(valueAt(state.views, n, '118:76'), intersect(part, keysOf(state.views)))
+          n => same(valueAt(state.views, n, '119:76'), intersect(part, keysOf(state.views)))
         )
       ),
   )
 }
 
-/** spec/corosync/models/simulated.mu:83 */
+/** spec/corosync/models/simulated.mu:84 */
 function forget(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.views = x.wrote(0, dropKeys(state.views, setOf<NodeId>([node])))
@@ -416,22 +416,22 @@ const settingsOfCalls: Settings<CallsConfig> = {
 }
 
 const sitesOfCalls: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 84, column: 5, text: 'views := views - { node }', field: 'views' },
-  /* 1 */ { kind: 'assign', file, line: 85, column: 5, text: 'next := { e: i for e, i in next where e.node != node }', field: 'next' },
-  /* 2 */ { kind: 'assign', file, line: 74, column: 25, text: 'quit := quit + { node }', field: 'quit' },
-  /* 3 */ { kind: 'assign', file, line: 76, column: 5, text: 'quit := quit + { node }', field: 'quit' },
-  /* 4 */ { kind: 'assign', file, line: 80, column: 5, text: 'quit := quit + { node }', field: 'quit' },
-  /* 5 */ { kind: 'assert', file, line: 92, column: 22, text: 'not went meets now and came subset now' },
-  /* 6 */ { kind: 'assert', file, line: 95, column: 41, text: 'before + came - went == now and went subset before and not came meets before' },
-  /* 7 */ { kind: 'assert', file, line: 98, column: 24, text: 'forall l in left: l.reason is NodeDown or l.node in quit' },
-  /* 8 */ { kind: 'assign', file, line: 99, column: 5, text: 'views[node] := now', field: 'views' },
-  /* 9 */ { kind: 'if', file, line: 100, column: 8, text: 'node not in now' },
-  /* 10 */ { kind: 'assign', file, line: 101, column: 5, text: 'next := { e: i for e, i in next where e.node != node or e.of in now - came }', field: 'next' },
-  /* 11 */ { kind: 'assert', file, line: 105, column: 20, text: 'from in get(views, node) ?? {}' },
-  /* 12 */ { kind: 'assert', file, line: 108, column: 19, text: 'size(parts) == 1 and heard != []' },
-  /* 13 */ { kind: 'assert', file, line: 111, column: 37, text: 'heard == [due]' },
-  /* 14 */ { kind: 'assign', file, line: 113, column: 5, text: 'next[ear] := (heard[0] + 1) mod size(words)', field: 'next' },
-  /* 15 */ { kind: 'assert', file, line: 118, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part & keys(views): views[n] == part & keys(views)' },
+  /* 0 */ { kind: 'assign', file, line: 85, column: 5, text: 'views := views - { node }', field: 'views' },
+  /* 1 */ { kind: 'assign', file, line: 86, column: 5, text: 'next := { e: i for e, i in next where e.node != node }', field: 'next' },
+  /* 2 */ { kind: 'assign', file, line: 75, column: 25, text: 'quit := quit + { node }', field: 'quit' },
+  /* 3 */ { kind: 'assign', file, line: 77, column: 5, text: 'quit := quit + { node }', field: 'quit' },
+  /* 4 */ { kind: 'assign', file, line: 81, column: 5, text: 'quit := quit + { node }', field: 'quit' },
+  /* 5 */ { kind: 'assert', file, line: 93, column: 22, text: 'not went meets now and came subset now' },
+  /* 6 */ { kind: 'assert', file, line: 96, column: 41, text: 'before + came - went == now and went subset before and not came meets before' },
+  /* 7 */ { kind: 'assert', file, line: 99, column: 24, text: 'forall l in left: l.reason is NodeDown or l.node in quit' },
+  /* 8 */ { kind: 'assign', file, line: 100, column: 5, text: 'views[node] := now', field: 'views' },
+  /* 9 */ { kind: 'if', file, line: 101, column: 8, text: 'node not in now' },
+  /* 10 */ { kind: 'assign', file, line: 102, column: 5, text: 'next := { e: i for e, i in next where e.node != node or e.of in now - came }', field: 'next' },
+  /* 11 */ { kind: 'assert', file, line: 106, column: 20, text: 'from in get(views, node) ?? {}' },
+  /* 12 */ { kind: 'assert', file, line: 109, column: 19, text: 'size(parts) == 1 and heard != []' },
+  /* 13 */ { kind: 'assert', file, line: 112, column: 37, text: 'heard == [due]' },
+  /* 14 */ { kind: 'assign', file, line: 114, column: 5, text: 'next[ear] := (heard[0] + 1) mod size(words)', field: 'next' },
+  /* 15 */ { kind: 'assert', file, line: 119, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part & keys(views): views[n] == part & keys(views)' },
 ]
 
 const rulesOfCalls: Rules<CallsConfig, CallsState> = {
@@ -451,13 +451,13 @@ const rulesOfCalls: Rules<CallsConfig, CallsState> = {
 
 /**
  * Checks the membership changes and messages that the clients of one group receive.
- * (spec/corosync/models/simulated.mu:65)
+ * (spec/corosync/models/simulated.mu:66)
  */
 export const Calls: Machine<CallsConfig, CallsState> = {
   kind: 'monitor',
   name: 'Calls',
   module: 'corosync/models/simulated',
-  hash: 'fc3d568e8852c8a2ee4ac5313804feb0e722ebf00f010c62626e7ea68bc860b3',
+  hash: 'f124cfdbd7a2043db6274f9a79de11ec08bf2b67aef3247062351a682ccb7337',
   config: settingsOfCalls.fields,
   phases: [],
   state: rulesOfCalls.state,
@@ -530,13 +530,13 @@ function reactOfVerdicts(name: string): Reaction<VerdictsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:135 */
+/** spec/corosync/models/simulated.mu:136 */
 function onRegular(x: VerdictsWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, ring))
 }
 
-/** spec/corosync/models/simulated.mu:136 */
+/** spec/corosync/models/simulated.mu:137 */
 function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   const now = Verdict$({ quorate, members })
@@ -552,7 +552,7 @@ function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, n
   x.assert(4, 'oneQuorate', state.verdicts.values.every(v2 => !(v2.quorate && quorate) || meets(v2.members, members)))
 }
 
-/** spec/corosync/models/simulated.mu:148 */
+/** spec/corosync/models/simulated.mu:149 */
 function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   for (const part of parts.items) {
@@ -570,7 +570,7 @@ function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId)
   )
 }
 
-/** spec/corosync/models/simulated.mu:155 */
+/** spec/corosync/models/simulated.mu:156 */
 function onCrashOfVerdicts(x: VerdictsWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -584,15 +584,15 @@ const settingsOfVerdicts: Settings<VerdictsConfig> = {
 }
 
 const sitesOfVerdicts: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 135, column: 30, text: 'rings[node] := ring', field: 'rings' },
-  /* 1 */ { kind: 'assert', file, line: 141, column: 24, text: 'get(first, ring) ?? now == now' },
-  /* 2 */ { kind: 'assign', file, line: 142, column: 9, text: 'first := { r: v for r, v in first where r in values(rings) } + { ring: now }', field: 'first' },
-  /* 3 */ { kind: 'assign', file, line: 145, column: 5, text: 'verdicts[node] := now', field: 'verdicts' },
-  /* 4 */ { kind: 'assert', file, line: 146, column: 24, text: 'forall n, v in verdicts: v.quorate and quorate implies v.members meets members' },
-  /* 5 */ { kind: 'assign', file, line: 149, column: 25, text: 'all := all + part', field: 'all' },
-  /* 6 */ { kind: 'assert', file, line: 151, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part: get(verdicts, n) == Some(Verdict(quorate: 2 * size(part) > size(all), members: part))' },
-  /* 7 */ { kind: 'assign', file, line: 156, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 8 */ { kind: 'assign', file, line: 157, column: 5, text: 'verdicts := verdicts - { node }', field: 'verdicts' },
+  /* 0 */ { kind: 'assign', file, line: 136, column: 30, text: 'rings[node] := ring', field: 'rings' },
+  /* 1 */ { kind: 'assert', file, line: 142, column: 24, text: 'get(first, ring) ?? now == now' },
+  /* 2 */ { kind: 'assign', file, line: 143, column: 9, text: 'first := { r: v for r, v in first where r in values(rings) } + { ring: now }', field: 'first' },
+  /* 3 */ { kind: 'assign', file, line: 146, column: 5, text: 'verdicts[node] := now', field: 'verdicts' },
+  /* 4 */ { kind: 'assert', file, line: 147, column: 24, text: 'forall n, v in verdicts: v.quorate and quorate implies v.members meets members' },
+  /* 5 */ { kind: 'assign', file, line: 150, column: 25, text: 'all := all + part', field: 'all' },
+  /* 6 */ { kind: 'assert', file, line: 152, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part: get(verdicts, n) == Some(Verdict(quorate: 2 * size(part) > size(all), members: part))' },
+  /* 7 */ { kind: 'assign', file, line: 157, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 8 */ { kind: 'assign', file, line: 158, column: 5, text: 'verdicts := verdicts - { node }', field: 'verdicts' },
 ]
 
 const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
@@ -609,13 +609,13 @@ const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
 
 /**
  * The members of a ring agree on quorum, and at most one partition is quorate. Once the network is stable, exactly the majority is.
- * (spec/corosync/models/simulated.mu:126)
+ * (spec/corosync/models/simulated.mu:127)
  */
 export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   kind: 'monitor',
   name: 'Verdicts',
   module: 'corosync/models/simulated',
-  hash: 'a23c7ab276afe7f04fe04f8cc038ef931fc894400220afebd0333f4b32102d5a',
+  hash: '51f1de645b1cbdaed3bf37ec96a481b03b6b41f8ad8cbe11e96864cd0682943b',
   config: settingsOfVerdicts.fields,
   phases: [],
   state: rulesOfVerdicts.state,

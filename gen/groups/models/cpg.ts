@@ -360,7 +360,7 @@ export const GroupSequencer: Machine<GroupSequencerConfig, GroupSequencerState, 
   kind: 'machine',
   name: 'GroupSequencer',
   module: 'groups/models/cpg',
-  hash: '3e924c3a6892dfd328244375e9254a959757eeec6920b5c16ed66e0d85bf0522',
+  hash: '4734d86d7e12d1cab9d733ff5143dbf4130aa8fe9c874fadf3d3e75f56b726b5',
   config: settingsOfGroupSequencer.fields,
   phases: [],
   state: rulesOfGroupSequencer.state,
@@ -509,7 +509,7 @@ export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   kind: 'machine',
   name: 'GroupPort',
   module: 'groups/models/cpg',
-  hash: '372c5a6c35644cec24cd2aa554fdd5d491b7b3b81318cc695d22c862d3478679',
+  hash: 'b8b92317b260235d680e8efad1ef19c908c5e8951452b3cb501ad5df7a030188',
   config: settingsOfGroupPort.fields,
   phases: [],
   state: rulesOfGroupPort.state,
@@ -596,7 +596,7 @@ export const GroupTalker: Machine<GroupTalkerConfig, GroupTalkerState, {
   kind: 'machine',
   name: 'GroupTalker',
   module: 'groups/models/cpg',
-  hash: 'fb4682908c425243eaa922d239f4dd5e6bbc091c069d871431bdc6d0647e08d9',
+  hash: '9bc7bd84c29d920512af3123089abeaf0ef64c119b95ec0cff4722d219e088a5',
   config: settingsOfGroupTalker.fields,
   phases: [],
   state: rulesOfGroupTalker.state,
@@ -696,7 +696,7 @@ function onCpgDeliver(x: GroupsWork, { clients, node: from2, parts }: CpgDeliver
     const seat = Seat$({ node, client: c })
     x.assert(9, 'member', has(keysOf(state.views), seat))
     x.assert(10, 'fromMember', (get(state.views, seat) ?? emptySet<Address>()).items.some(m => m.node === from2))
-    const said = Said$({ from: from2, body: itemAt(parts, 0, '161:41') })
+    const said = Said$({ from: from2, body: itemAt(parts, 0, '161:52') })
     const mine = get(state.heard, seat) ?? List.of<Said>()
     x.assert(11, 'once', !has(toSet(mine), said))
     x.assert(
@@ -733,7 +733,7 @@ const sitesOfGroups: readonly Site[] = [
   /* 5 */ { kind: 'assign', file, line: 148, column: 7, text: 'views[seat] := members', field: 'views' },
   /* 6 */ { kind: 'if', file, line: 149, column: 10, text: 'own not in members' },
   /* 7 */ { kind: 'assign', file, line: 149, column: 31, text: 'views := views - { seat }', field: 'views' },
-  /* 8 */ { kind: 'assign', file, line: 151, column: 9, text: 'old[Sight(seat: seat, node: j.node)] := get(heard, Seat(node: j.node, client: 1)) ?? []', field: 'old' },
+  /* 8 */ { kind: 'assign', file, line: 151, column: 9, text: 'old[Observation(seat: seat, node: j.node)] := get(heard, GroupClient(node: j.node, client: 1)) ?? []', field: 'old' },
   /* 9 */ { kind: 'assert', file, line: 159, column: 22, text: 'seat in keys(views)' },
   /* 10 */ { kind: 'assert', file, line: 160, column: 26, text: 'exists m in get(views, seat) ?? {}: m.node == from' },
   /* 11 */ { kind: 'assert', file, line: 163, column: 20, text: 'said not in toSet(mine)' },
@@ -758,7 +758,7 @@ export const Groups: Machine<GroupsConfig, GroupsState> = {
   kind: 'monitor',
   name: 'Groups',
   module: 'groups/models/cpg',
-  hash: '45e51c356f371fa7b03835de07795092929024893ac53347fabb4a947e84821c',
+  hash: 'f5cb648d6385a1801b4a21ad2d1de220ef33b1273cbf7f00d682054f5f5f5815',
   config: settingsOfGroups.fields,
   phases: [],
   state: rulesOfGroups.state,
@@ -851,7 +851,7 @@ export const Places: Machine<PlacesConfig, PlacesState> = {
   kind: 'monitor',
   name: 'Places',
   module: 'groups/models/cpg',
-  hash: 'a3c1ded49abd60ee394365718541398dfcbae559f516bb8549c596370f6f3c25',
+  hash: '3fed6d177a8a70ee78ff4d3fde98e176742ce60a88bc29a8b2ad6bd755358976',
   config: settingsOfPlaces.fields,
   phases: [],
   state: rulesOfPlaces.state,

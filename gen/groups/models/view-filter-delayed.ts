@@ -29,7 +29,7 @@ import {
   QuorumShape,
   type RingInstalled,
   RingInstalledShape,
-} from '../../groups/view-filter.ts'
+} from '../../groups/view-filter-messages.ts'
 import { type GroupMessage, GroupMessageShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /**
@@ -44,15 +44,15 @@ import { type GroupMessage, GroupMessageShape, type Ring, RingShape } from '../.
 const file = 'spec/groups/models/view-filter-delayed.mu'
 const { int, min, sum, valueAt } = partialOps(file)
 
-/** spec/groups/models/view-filter-delayed.mu:13 */
+/** spec/groups/models/view-filter-delayed.mu:14 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly message: GroupMessage }
 
-/** spec/groups/models/view-filter-delayed.mu:14 */
+/** spec/groups/models/view-filter-delayed.mu:15 */
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly message: GroupMessage; readonly from: NodeId }
 
 /**
  * Announces a ring. It includes the quorum result unless a separate node reports that.
- * (spec/groups/models/view-filter-delayed.mu:16)
+ * (spec/groups/models/view-filter-delayed.mu:17)
  */
 export type RingFormed = Rec & {
   readonly kind: 'RingFormed'
@@ -62,7 +62,7 @@ export type RingFormed = Rec & {
   readonly quorate: boolean | null
 }
 
-/** spec/groups/models/view-filter-delayed.mu:17 */
+/** spec/groups/models/view-filter-delayed.mu:18 */
 export type QuorumFound = Rec & {
   readonly kind: 'QuorumFound'
   readonly ring: Ring
@@ -70,16 +70,16 @@ export type QuorumFound = Rec & {
   readonly quorate: boolean
 }
 
-/** spec/groups/models/view-filter-delayed.mu:18 */
+/** spec/groups/models/view-filter-delayed.mu:19 */
 export type QuorumTold = Rec & { readonly kind: 'QuorumTold'; readonly ring: Ring; readonly quorate: boolean }
 
 /**
  * Inputs from the environment: one node is partitioned away, or the network heals.
- * (spec/groups/models/view-filter-delayed.mu:21)
+ * (spec/groups/models/view-filter-delayed.mu:22)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly alone: NodeId }
 
-/** spec/groups/models/view-filter-delayed.mu:22 */
+/** spec/groups/models/view-filter-delayed.mu:23 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
 export const CarryShape: RecordShape = {
@@ -203,13 +203,13 @@ function reactOfSequencer(name: string): Reaction<SequencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:41 */
+/** spec/groups/models/view-filter-delayed.mu:42 */
 function onStart(x: SequencerWork): void {
   const { config } = x
   form(x, keysOf(config.votes))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:42 */
+/** spec/groups/models/view-filter-delayed.mu:43 */
 function onBreak(x: SequencerWork, { alone }: Break): void {
   const { state } = x
   if (!x.asked(4, !has(state.armed, notice))) return x.refuse(4) // another network change is in progress
@@ -217,7 +217,7 @@ function onBreak(x: SequencerWork, { alone }: Break): void {
   x.arm(notice, 1000)
 }
 
-/** spec/groups/models/view-filter-delayed.mu:47 */
+/** spec/groups/models/view-filter-delayed.mu:48 */
 function onMend(x: SequencerWork): void {
   const { state } = x
   if (!x.asked(6, !has(state.armed, notice))) return x.refuse(6) // another network change is in progress
@@ -225,7 +225,7 @@ function onMend(x: SequencerWork): void {
   x.arm(notice, 1000)
 }
 
-/** spec/groups/models/view-filter-delayed.mu:52 */
+/** spec/groups/models/view-filter-delayed.mu:53 */
 function onNotice(x: SequencerWork): void {
   const { config, state } = x
   form(x, without(keysOf(config.votes), state.apart))
@@ -236,7 +236,7 @@ function onNotice(x: SequencerWork): void {
 
 /**
  * Until a partition is detected, the ring still orders messages, separately on each side.
- * (spec/groups/models/view-filter-delayed.mu:75)
+ * (spec/groups/models/view-filter-delayed.mu:76)
  */
 function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
   const { state } = x
@@ -244,19 +244,19 @@ function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
     Sequenced$({ kind: 'Sequenced', message, from: peer }),
     setOf<NodeId>(
       pairs(state.rings).filter(
-        ([n, r]) => same(r, valueAt(state.rings, peer, '79:43')) && has(state.apart, n) === has(state.apart, peer)
+        ([n, r]) => same(r, valueAt(state.rings, peer, '80:43')) && has(state.apart, n) === has(state.apart, peer)
       ).map(([n, r]) => n),
     ),
   )
 }
 
-/** spec/groups/models/view-filter-delayed.mu:57 */
+/** spec/groups/models/view-filter-delayed.mu:58 */
 function form(x: SequencerWork, view: SortedSet<NodeId>): void {
   const { config, state } = x
   if (!x.asked(0, view.items.some(n => !same(get(state.members, n), view)))) return // it is a ring already
-  state.highest = x.wrote(1, int(state.highest + 1, '59:16'))
-  const ring = Ring$({ rep: min(view, '60:26'), seq: state.highest })
-  const quorate = sum(pairs(config.votes).filter(([n2, v]) => has(view, n2)).map(([n2, v]) => v), '61:19') >=
+  state.highest = x.wrote(1, int(state.highest + 1, '60:16'))
+  const ring = Ring$({ rep: min(view, '61:26'), seq: state.highest })
+  const quorate = sum(pairs(config.votes).filter(([n2, v]) => has(view, n2)).map(([n2, v]) => v), '62:19') >=
     config.enough
   for (const n3 of view.items) {
     const along = only(view, m => get(state.rings, n3) !== null && same(get(state.rings, m), get(state.rings, n3)))
@@ -287,15 +287,15 @@ const settingsOfSequencer: Settings<SequencerConfig> = {
 }
 
 const sitesOfSequencer: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 58, column: 10, text: 'exists n in view: get(members, n) != Some(view)', reason: 'it is a ring already' },
-  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'members := members + { n: view for n in view }', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 4 */ { kind: 'when', file, line: 43, column: 10, text: 'not armed(notice)', reason: 'another network change is in progress' },
-  /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'apart := { alone }', field: 'apart' },
-  /* 6 */ { kind: 'when', file, line: 48, column: 10, text: 'not armed(notice)', reason: 'another network change is in progress' },
-  /* 7 */ { kind: 'assign', file, line: 49, column: 5, text: 'apart := {}', field: 'apart' },
-  /* 8 */ { kind: 'if', file, line: 54, column: 8, text: 'apart != {}' },
+  /* 0 */ { kind: 'when', file, line: 59, column: 10, text: 'exists n in view: get(members, n) != Some(view)', reason: 'it is a ring already' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 2 */ { kind: 'assign', file, line: 71, column: 5, text: 'members := members + { n: view for n in view }', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 72, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 4 */ { kind: 'when', file, line: 44, column: 10, text: 'not armed(notice)', reason: 'another network change is in progress' },
+  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'apart := { alone }', field: 'apart' },
+  /* 6 */ { kind: 'when', file, line: 49, column: 10, text: 'not armed(notice)', reason: 'another network change is in progress' },
+  /* 7 */ { kind: 'assign', file, line: 50, column: 5, text: 'apart := {}', field: 'apart' },
+  /* 8 */ { kind: 'if', file, line: 55, column: 8, text: 'apart != {}' },
 ]
 
 const rulesOfSequencer: Rules<SequencerConfig, SequencerState> = {
@@ -314,7 +314,7 @@ const rulesOfSequencer: Rules<SequencerConfig, SequencerState> = {
   draft: (before, write) => produce<SequencerState, Open<SequencerState>>(before, write),
 }
 
-/** spec/groups/models/view-filter-delayed.mu:24 */
+/** spec/groups/models/view-filter-delayed.mu:25 */
 export const Sequencer: Machine<SequencerConfig, SequencerState, {
   hears: Break | Mend,
   emits: never,
@@ -323,7 +323,7 @@ export const Sequencer: Machine<SequencerConfig, SequencerState, {
   kind: 'machine',
   name: 'Sequencer',
   module: 'groups/models/view-filter-delayed',
-  hash: 'c9ba2d196fb4cd9ac51f685d847ab76ae3246873a3362abf42ee9fce4747caf7',
+  hash: '87e595e25423f5d1d894724812a6f9f93d2716f1fc35c410660816a61b0d9e59',
   config: settingsOfSequencer.fields,
   phases: [],
   state: rulesOfSequencer.state,
@@ -372,7 +372,7 @@ function reactOfTeller(name: string): Reaction<TellerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:84 */
+/** spec/groups/models/view-filter-delayed.mu:85 */
 function onQuorumFound(x: TellerWork, { ring, members, quorate }: QuorumFound): void {
   x.send(QuorumTold$({ kind: 'QuorumTold', ring, quorate }), members)
 }
@@ -392,7 +392,7 @@ const rulesOfTeller: Rules<TellerConfig, TellerState> = {
   draft: (before, write) => produce<TellerState, Open<TellerState>>(before, write),
 }
 
-/** spec/groups/models/view-filter-delayed.mu:83 */
+/** spec/groups/models/view-filter-delayed.mu:84 */
 export const Teller: Machine<TellerConfig, TellerState, {
   hears: never,
   emits: never,
@@ -401,7 +401,7 @@ export const Teller: Machine<TellerConfig, TellerState, {
   kind: 'machine',
   name: 'Teller',
   module: 'groups/models/view-filter-delayed',
-  hash: '2158a0e81e949f877c5d7dd049a0bd9f2d455a98e786d6bcfd9c8106aea2dbfe',
+  hash: 'a9f7cff26849d5b66cb6a7955c4385d6372cf5fd626215aaa2144a433960dfed',
   config: settingsOfTeller.fields,
   phases: [],
   state: rulesOfTeller.state,
@@ -455,18 +455,18 @@ function reactOfPort(name: string): Reaction<PortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:92 */
+/** spec/groups/models/view-filter-delayed.mu:93 */
 function onCast(x: PortWork, { message }: Cast): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', message }), config.sequencer)
 }
 
-/** spec/groups/models/view-filter-delayed.mu:93 */
+/** spec/groups/models/view-filter-delayed.mu:94 */
 function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
   x.emit(Heard$({ kind: 'Heard', message, from: from2 }))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:94 */
+/** spec/groups/models/view-filter-delayed.mu:95 */
 function onRingFormed(x: PortWork, { ring, along, members, quorate: result }: RingFormed): void {
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members }))
@@ -476,7 +476,7 @@ function onRingFormed(x: PortWork, { ring, along, members, quorate: result }: Ri
   } else {}
 }
 
-/** spec/groups/models/view-filter-delayed.mu:100 */
+/** spec/groups/models/view-filter-delayed.mu:101 */
 function onQuorumTold(x: PortWork, { ring, quorate }: QuorumTold): void {
   x.emit(Quorum$({ kind: 'Quorum', ring, quorate }))
 }
@@ -490,7 +490,7 @@ const settingsOfPort: Settings<PortConfig> = {
 }
 
 const sitesOfPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'result is Some(quorate)', reason: 'another node reports quorum' },
+  /* 0 */ { kind: 'when', file, line: 98, column: 10, text: 'result is Some(quorate)', reason: 'another node reports quorum' },
 ]
 
 const rulesOfPort: Rules<PortConfig, PortState> = {
@@ -500,7 +500,7 @@ const rulesOfPort: Rules<PortConfig, PortState> = {
   draft: (before, write) => produce<PortState, Open<PortState>>(before, write),
 }
 
-/** A node's end of the connections. (spec/groups/models/view-filter-delayed.mu:88) */
+/** A node's end of the connections. (spec/groups/models/view-filter-delayed.mu:89) */
 export const Port: Machine<PortConfig, PortState, {
   hears: Cast,
   emits: Heard | CameAlong | RingInstalled | Quorum,
@@ -509,7 +509,7 @@ export const Port: Machine<PortConfig, PortState, {
   kind: 'machine',
   name: 'Port',
   module: 'groups/models/view-filter-delayed',
-  hash: 'b79226a86ed1126bd5d030f2fd7539c8a6a8143006ad31c86bf31796632e1454',
+  hash: '554d7e7e93ad8083b7b04f237e0ba3b123653a5dd9b37a16fb2feda9f253532c',
   config: settingsOfPort.fields,
   phases: [],
   state: rulesOfPort.state,

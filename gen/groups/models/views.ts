@@ -176,7 +176,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'groups/models/views',
-  hash: '0d8a2767b0a2867138280bf82a85b1e49ebd398672650e044abef7d5372dd2c0',
+  hash: '1c9145e1adb52f60d4d4148e003844a65657d1d406140326c11c3b31811686dd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -70,12 +70,7 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../../totem/types.ts'
-import {
-  type QuorumChanged,
-  QuorumChangedShape,
-  type RingQuorum,
-  RingQuorumShape,
-} from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape, type RingQuorum, RingQuorumShape } from '../../votequorum/messages.ts'
 
 /**
  * Models of satellites and their parents. A sequencer node (`Order`) replaces the ring below the parents. Like extended virtual
@@ -397,7 +392,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'satellite/models/satellite',
-  hash: '6412766ed88fb96717df80dc20062195e52bb97352434757b5c6ec7ea66e3ecd',
+  hash: '94349119c7e0808bf5d3973c6a03fd3051ab28d972c526cac0b48ef011818249',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -575,7 +570,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'satellite/models/satellite',
-  hash: '8a688a45818f1756271c9852ffffd926cac8507d3b22699ffb2408c6c870dba1',
+  hash: '0b76828f04ca95ad0144b8ab1d7c34bbd5f57f006d2bec51346e239154077704',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -665,7 +660,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'satellite/models/satellite',
-  hash: '981c4cce9918eab3037b3494c82b054287797d2702d940967da425e39de5a0e0',
+  hash: 'fd6528ef764a70b9dc29819638265f519253646088df9b4fdf78049920f71037',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -774,7 +769,7 @@ export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'satellite/models/satellite',
-  hash: '12bc0be5e5e20ca11e2db3d99718ff350119cd4f706d316cc29a0f20fb44b791',
+  hash: 'b7e7884774854f22477de28a8da9e82ce0f0d1324fb219aef3e3577dcebfe029',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -872,7 +867,7 @@ export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'satellite/models/satellite',
-  hash: 'edf06484c355500a71c620aeeb4e138c8cf901a967843ea43d35e858ee3b97b8',
+  hash: '091b0860d9c49cc4e4c602dd7c8ceb536bb5e4378e4089522a94dffb698bf660',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -1030,7 +1025,7 @@ export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'satellite/models/satellite',
-  hash: '36730c970d39d21f0c4e6199a9da0884a9a154a143526d7101c12610e2960cb3',
+  hash: '70745473718d7f26ecf6574a6e4a02665a8d597da7dec2f5e081abb3098a00bc',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -1109,7 +1104,7 @@ export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'satellite/models/satellite',
-  hash: '1d311291e1f66b3e6002069e201d37ff0e0eaaaafc1c2b1748ed4a1ef1a73905',
+  hash: 'cf073078167c566a2697b0519f5779a32edc285f89c9aa1663df2d0c02a56c81',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

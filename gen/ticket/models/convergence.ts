@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '69019f1fa9f193d105a56fdcd3ed9cdc62bc18922d46036f4ea34b21564916c5',
+  hash: '6a9bf7cdce96e954459a0a4cf5fc0d42141bac8c0a25d6e396056e493e4326db',
   config: settings.fields,
   phases: [],
   state: rules.state,

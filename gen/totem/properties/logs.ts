@@ -39,7 +39,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Cause, CauseShape } from '../../totem/evs.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
-import { type Device, DeviceShape, type TieBreaker, TieBreakerShape } from '../../votequorum/votequorum.ts'
+import { type Device, DeviceShape, type TieBreaker, TieBreakerShape } from '../../votequorum/messages.ts'
 
 /**
  * Properties that the logs of every correct run of Totem and votequorum satisfy. They cover the lines that corosync 3.1 writes about
@@ -1367,7 +1367,7 @@ export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'totem/properties/logs',
-  hash: '627392509df0d82d32bceb84a7bd9548fb24d17d643379cb7be726e9234b22ec',
+  hash: '13b8f1396d39d8001292b05e7e0c51de000ee8b01d72bf2512f6030b4868b02f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,7 +36,7 @@ import {
   PollDeviceShape,
   type RegisterDevice,
   RegisterDeviceShape,
-} from '../../votequorum/votequorum.ts'
+} from '../../votequorum/messages.ts'
 
 /**
  * The properties that a corosync.conf with a quorum device is checked against, over the abstract membership of votequorum/models/conf.
@@ -50,27 +50,27 @@ import {
 
 const file = 'spec/votequorum/models/conf-device.mu'
 
-/** A partition of the network, which may include the arbiter. (spec/votequorum/models/conf-device.mu:14) */
+/** A partition of the network, which may include the arbiter. (spec/votequorum/models/conf-device.mu:15) */
 export type Met = Rec & { readonly kind: 'Met'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/votequorum/models/conf-device.mu:15 */
+/** spec/votequorum/models/conf-device.mu:16 */
 export type Say = Rec & { readonly kind: 'Say'; readonly payload: Payload }
 
-/** spec/votequorum/models/conf-device.mu:16 */
+/** spec/votequorum/models/conf-device.mu:17 */
 export type Hear = Rec & { readonly kind: 'Hear'; readonly payload: Payload; readonly from: NodeId }
 
 /**
  * The client signals to itself that votequorum has the device's vote for the next ring.
- * (spec/votequorum/models/conf-device.mu:18)
+ * (spec/votequorum/models/conf-device.mu:19)
  */
 export type Polled = Rec & { readonly kind: 'Polled' }
 
-/** All nodes are in one ring. (spec/votequorum/models/conf-device.mu:20) */
+/** All nodes are in one ring. (spec/votequorum/models/conf-device.mu:21) */
 export type AllMet = Rec & { readonly kind: 'AllMet' }
 
 /**
  * An input from the environment: this node loses its connection to the arbiter.
- * (spec/votequorum/models/conf-device.mu:22)
+ * (spec/votequorum/models/conf-device.mu:23)
  */
 export type LoseArbiter = Rec & { readonly kind: 'LoseArbiter' }
 
@@ -167,7 +167,7 @@ function reactOfDeviceClient(name: string): Reaction<DeviceClientWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:45 */
+/** spec/votequorum/models/conf-device.mu:46 */
 function onStart(x: DeviceClientWork): void {
   x.emit(RegisterDevice$({ kind: 'RegisterDevice', name: 'device' }))
 }
@@ -175,7 +175,7 @@ function onStart(x: DeviceClientWork): void {
 /**
  * Before the first ring, messages are delivered only locally. So are messages about the device, which is the same on all nodes. A
  * `NodeInfo` just before a new ring is dropped, because it is sent again on that ring.
- * (spec/votequorum/models/conf-device.mu:48)
+ * (spec/votequorum/models/conf-device.mu:49)
  */
 function onMulticast(x: DeviceClientWork, { payload }: Multicast): void {
   const { self, state } = x
@@ -187,12 +187,12 @@ function onMulticast(x: DeviceClientWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/votequorum/models/conf-device.mu:56 */
+/** spec/votequorum/models/conf-device.mu:57 */
 function onHear(x: DeviceClientWork, { payload, from: from2 }: Hear): void {
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/votequorum/models/conf-device.mu:58 */
+/** spec/votequorum/models/conf-device.mu:59 */
 function onMet(x: DeviceClientWork, { members: all }: Met): void {
   const { config, state } = x
   if (x.asked(2, has(all, config.arbiter) && !state.votes)) {
@@ -212,19 +212,19 @@ function onMet(x: DeviceClientWork, { members: all }: Met): void {
   }
 }
 
-/** spec/votequorum/models/conf-device.mu:70 */
+/** spec/votequorum/models/conf-device.mu:71 */
 function onPolled(x: DeviceClientWork): void {
   const { state } = x
   state.joining = x.wrote(9, false)
   x.emit(Regular$({ kind: 'Regular', ring: own(x), members: state.members }))
 }
 
-/** spec/votequorum/models/conf-device.mu:74 */
+/** spec/votequorum/models/conf-device.mu:75 */
 function onNodeListChanged(x: DeviceClientWork): void {
   poll(x)
 }
 
-/** spec/votequorum/models/conf-device.mu:75 */
+/** spec/votequorum/models/conf-device.mu:76 */
 function onLoseArbiter(x: DeviceClientWork): void {
   const { state } = x
   if (!x.asked(10, state.connected)) return x.refuse(10) // it was lost before
@@ -232,13 +232,13 @@ function onLoseArbiter(x: DeviceClientWork): void {
   poll(x)
 }
 
-/** spec/votequorum/models/conf-device.mu:81 */
+/** spec/votequorum/models/conf-device.mu:82 */
 function poll(x: DeviceClientWork): void {
   const { state } = x
   x.emit(PollDevice$({ kind: 'PollDevice', name: 'device', castsVote: state.votes && state.connected, ring: own(x) }))
 }
 
-/** spec/votequorum/models/conf-device.mu:43 */
+/** spec/votequorum/models/conf-device.mu:44 */
 function own({ self }: DeviceClientGiven): Ring {
   return Ring$({ rep: self, seq: 0 })
 }
@@ -257,18 +257,18 @@ const settingsOfDeviceClient: Settings<DeviceClientConfig> = {
 }
 
 const sitesOfDeviceClient: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 50, column: 8, text: 'ofDevice or members == {}' },
-  /* 1 */ { kind: 'if', file, line: 52, column: 15, text: 'not joining' },
-  /* 2 */ { kind: 'if', file, line: 60, column: 8, text: 'config.arbiter in all and not votes' },
-  /* 3 */ { kind: 'assign', file, line: 60, column: 46, text: 'connected := true', field: 'connected' },
-  /* 4 */ { kind: 'assign', file, line: 61, column: 5, text: 'votes := config.everywhere or config.arbiter in all', field: 'votes' },
-  /* 5 */ { kind: 'assign', file, line: 64, column: 5, text: 'members := ring', field: 'members' },
-  /* 6 */ { kind: 'assign', file, line: 65, column: 5, text: 'joining := isNew', field: 'joining' },
-  /* 7 */ { kind: 'if', file, line: 66, column: 8, text: 'config.all > 0 and size(ring) == config.all' },
-  /* 8 */ { kind: 'if', file, line: 68, column: 8, text: 'isNew' },
-  /* 9 */ { kind: 'assign', file, line: 71, column: 5, text: 'joining := false', field: 'joining' },
-  /* 10 */ { kind: 'when', file, line: 76, column: 10, text: 'connected', reason: 'it was lost before' },
-  /* 11 */ { kind: 'assign', file, line: 77, column: 5, text: 'connected := false', field: 'connected' },
+  /* 0 */ { kind: 'if', file, line: 51, column: 8, text: 'ofDevice or members == {}' },
+  /* 1 */ { kind: 'if', file, line: 53, column: 15, text: 'not joining' },
+  /* 2 */ { kind: 'if', file, line: 61, column: 8, text: 'config.arbiter in all and not votes' },
+  /* 3 */ { kind: 'assign', file, line: 61, column: 46, text: 'connected := true', field: 'connected' },
+  /* 4 */ { kind: 'assign', file, line: 62, column: 5, text: 'votes := config.everywhere or config.arbiter in all', field: 'votes' },
+  /* 5 */ { kind: 'assign', file, line: 65, column: 5, text: 'members := ring', field: 'members' },
+  /* 6 */ { kind: 'assign', file, line: 66, column: 5, text: 'joining := isNew', field: 'joining' },
+  /* 7 */ { kind: 'if', file, line: 67, column: 8, text: 'config.all > 0 and size(ring) == config.all' },
+  /* 8 */ { kind: 'if', file, line: 69, column: 8, text: 'isNew' },
+  /* 9 */ { kind: 'assign', file, line: 72, column: 5, text: 'joining := false', field: 'joining' },
+  /* 10 */ { kind: 'when', file, line: 77, column: 10, text: 'connected', reason: 'it was lost before' },
+  /* 11 */ { kind: 'assign', file, line: 78, column: 5, text: 'connected := false', field: 'connected' },
 ]
 
 const rulesOfDeviceClient: Rules<DeviceClientConfig, DeviceClientState> = {
@@ -286,7 +286,7 @@ const rulesOfDeviceClient: Rules<DeviceClientConfig, DeviceClientState> = {
 /**
  * The quorum device's client on a node, between the network and votequorum. The ring is the partition without the arbiter. The client
  * registers before the first ring, and polls before votequorum counts the votes of a new ring, as corosync waits for that poll.
- * (spec/votequorum/models/conf-device.mu:26)
+ * (spec/votequorum/models/conf-device.mu:27)
  */
 export const DeviceClient: Machine<DeviceClientConfig, DeviceClientState, {
   hears: Multicast | Hear | Met | Polled | NodeListChanged | LoseArbiter,
@@ -296,7 +296,7 @@ export const DeviceClient: Machine<DeviceClientConfig, DeviceClientState, {
   kind: 'machine',
   name: 'DeviceClient',
   module: 'votequorum/models/conf-device',
-  hash: '88e571b12b50c008cc2061fc09f029df411b2f34f44fc49021aa84e00b90167c',
+  hash: '5d3feb320cb7ce12f4eed80eb2133b362d0f044bcb8906a43827d45217931241',
   config: settingsOfDeviceClient.fields,
   phases: [],
   state: rulesOfDeviceClient.state,
@@ -346,12 +346,12 @@ function reactOfArbiter(name: string): Reaction<ArbiterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:86 */
+/** spec/votequorum/models/conf-device.mu:87 */
 function onMetOfArbiter(x: ArbiterWork): void {
   x.ignore('the arbiter votes by being in the partition')
 }
 
-/** spec/votequorum/models/conf-device.mu:87 */
+/** spec/votequorum/models/conf-device.mu:88 */
 function onHearOfArbiter(x: ArbiterWork): void {
   x.ignore('the arbiter ignores messages between nodes')
 }
@@ -373,13 +373,13 @@ const rulesOfArbiter: Rules<ArbiterConfig, ArbiterState> = {
 
 /**
  * The arbiter has no behaviour: its presence in a partition is its vote.
- * (spec/votequorum/models/conf-device.mu:85)
+ * (spec/votequorum/models/conf-device.mu:86)
  */
 export const Arbiter: Machine<ArbiterConfig, ArbiterState, { hears: Met | Hear, emits: never, messages: never }> = {
   kind: 'machine',
   name: 'Arbiter',
   module: 'votequorum/models/conf-device',
-  hash: 'c6fb6f7ed1e7cdbcae053e93693b19657c8060b5e46bc1719e5115a8ea284be7',
+  hash: '86cc783846b96accbdf8e6dbc937645f7ba99f47e75d1e9c8183a03e4f837695',
   config: settingsOfArbiter.fields,
   phases: [],
   state: rulesOfArbiter.state,
@@ -431,7 +431,7 @@ function reactOfTogether(name: string): Reaction<TogetherWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:175 */
+/** spec/votequorum/models/conf-device.mu:176 */
 function onAllMet(x: TogetherWork, node: NodeId): void {
   const { state } = x
   state.once = x.wrote(0, true)
@@ -444,7 +444,7 @@ const settingsOfTogether: Settings<TogetherConfig> = {
 }
 
 const sitesOfTogether: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 175, column: 23, text: 'once := true', field: 'once' },
+  /* 0 */ { kind: 'assign', file, line: 176, column: 23, text: 'once := true', field: 'once' },
 ]
 
 const rulesOfTogether: Rules<TogetherConfig, TogetherState> = {
@@ -458,13 +458,13 @@ const rulesOfTogether: Rules<TogetherConfig, TogetherState> = {
 
 /**
  * Records whether all nodes were ever in one ring, which is the condition that wait_for_all should wait for.
- * (spec/votequorum/models/conf-device.mu:171)
+ * (spec/votequorum/models/conf-device.mu:172)
  */
 export const Together: Machine<TogetherConfig, TogetherState> = {
   kind: 'monitor',
   name: 'Together',
   module: 'votequorum/models/conf-device',
-  hash: '3195f645cf081c5cb782798a31af078fb4a06411e5a037134810e9f4b93dbc8f',
+  hash: 'ea9c57a2f7ee997f9ea5dbd705f28328fc0b560288588903cf421996def82b58',
   config: settingsOfTogether.fields,
   phases: [],
   state: rulesOfTogether.state,

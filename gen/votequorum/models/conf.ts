@@ -17,7 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * The properties that a corosync.conf is checked against. Votequorum runs over an abstract membership, in which every partition
@@ -30,7 +30,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequo
 
 const file = 'spec/votequorum/models/conf.mu'
 
-/** The status of a node, as `corosync-quorumtool -s` shows it. (spec/votequorum/models/conf.mu:117) */
+/** The status of a node, as `corosync-quorumtool -s` shows it. (spec/votequorum/models/conf.mu:118) */
 export type Status = Rec & {
   readonly quorate: boolean
   readonly expected: number
@@ -54,7 +54,7 @@ export const StatusShape: RecordShape = {
   ],
 }
 
-/** spec/votequorum/models/conf.mu:133 */
+/** spec/votequorum/models/conf.mu:134 */
 export function flag(shown: boolean, name2: string): List<string> {
   return shown ? List.of<string>(name2) : List.of<string>()
 }
@@ -94,7 +94,7 @@ function react(name: string): Reaction<FormedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf.mu:18 */
+/** spec/votequorum/models/conf.mu:19 */
 function onQuorumChanged(x: FormedWork, { quorate }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, quorate)) {
@@ -109,8 +109,8 @@ const settings: Settings<FormedConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 19, column: 8, text: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 19, column: 18, text: 'once := true', field: 'once' },
+  /* 0 */ { kind: 'if', file, line: 20, column: 8, text: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 20, column: 18, text: 'once := true', field: 'once' },
 ]
 
 const rules: Rules<FormedConfig, FormedState> = {
@@ -124,13 +124,13 @@ const rules: Rules<FormedConfig, FormedState> = {
 
 /**
  * Records whether any node was ever quorate, which excludes the wait of wait_for_all at the first boot.
- * (spec/votequorum/models/conf.mu:14)
+ * (spec/votequorum/models/conf.mu:15)
  */
 export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'votequorum/models/conf',
-  hash: 'fc245fef539c8b473f50ea2adba34d7672806025ba41505b0e47857760961a00',
+  hash: '4fc76c882518a9054d362a5f58f53ce7db5ed461078c1dc193b5f70c4c7b2673',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -21,7 +21,7 @@ import {
   NodeListChangedShape,
   type QuorumChanged,
   QuorumChangedShape,
-} from '../../votequorum/votequorum.ts'
+} from '../../votequorum/messages.ts'
 
 /**
  * The invariants of votequorum, and the options under which they hold.
@@ -117,7 +117,7 @@ export const Steady: Machine<SteadyConfig, SteadyState> = {
   kind: 'monitor',
   name: 'Steady',
   module: 'votequorum/models/invariants',
-  hash: 'cce22ef8e101891245148e89d12314014787bad1ced33b4749474862b9197e74',
+  hash: 'fe1502a252e8b399ef1e67f30bbaaa28c70a3cac7916576fccfac820fd62b5a3',
   config: settingsOfSteady.fields,
   phases: [],
   state: rulesOfSteady.state,
@@ -228,7 +228,7 @@ export const Announced: Machine<AnnouncedConfig, AnnouncedState> = {
   kind: 'monitor',
   name: 'Announced',
   module: 'votequorum/models/invariants',
-  hash: 'e43cf81457a663c59e2db6c76d7ba12ac8cc12e053b778068e1b172591f93ff1',
+  hash: '7ad18b791a77ebd683d80f3913c8b4a29146aa1f04e5cbc95c40b56cf9ac53dd',
   config: settingsOfAnnounced.fields,
   phases: [],
   state: rulesOfAnnounced.state,
@@ -315,7 +315,7 @@ export const Continuity: Machine<ContinuityConfig, ContinuityState> = {
   kind: 'monitor',
   name: 'Continuity',
   module: 'votequorum/models/invariants',
-  hash: '08eb12ff683014a95993792b18a0664253fa73705ab7a350aff51ca32df487e9',
+  hash: '2b3601cbcd8551dd2e5b273e2522e45cc0a5d825465d175da694b5dc60c1f84a',
   config: settingsOfContinuity.fields,
   phases: [],
   state: rulesOfContinuity.state,

@@ -16,7 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import type { SortedMap, SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Answered, AnsweredShape, type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type Answered, AnsweredShape, type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * The options and requests that change the expected votes at run time, with their safe uses and their expected violations.
@@ -59,7 +59,7 @@ function reactOfRemembering(name: string): Reaction<RememberingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/options.mu:75 */
+/** spec/votequorum/models/options.mu:76 */
 function onQuorumChanged(x: RememberingWork, { members, quorate, expected }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, size(members) === 1 && !quorate)) {
@@ -75,9 +75,9 @@ const settingsOfRemembering: Settings<RememberingConfig> = {
 }
 
 const sitesOfRemembering: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 76, column: 8, text: 'size(members) == 1 and not quorate' },
-  /* 1 */ { kind: 'assert', file, line: 76, column: 63, text: 'get(most, node) ?? 0 <= expected' },
-  /* 2 */ { kind: 'assign', file, line: 77, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
+  /* 0 */ { kind: 'if', file, line: 77, column: 8, text: 'size(members) == 1 and not quorate' },
+  /* 1 */ { kind: 'assert', file, line: 77, column: 63, text: 'get(most, node) ?? 0 <= expected' },
+  /* 2 */ { kind: 'assign', file, line: 78, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
 ]
 
 const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
@@ -91,13 +91,13 @@ const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
 
 /**
  * After a restart, a node expects at least as many votes as it ever did.
- * (spec/votequorum/models/options.mu:71)
+ * (spec/votequorum/models/options.mu:72)
  */
 export const Remembering: Machine<RememberingConfig, RememberingState> = {
   kind: 'monitor',
   name: 'Remembering',
   module: 'votequorum/models/options',
-  hash: '9cf4b5adbc724e27d5b00e1bd147daf00563880ba0cf871391581c9a32c4063c',
+  hash: 'fbd0c62aeb51466da627badd7c5b07650e0aa82e37c053b60f4d10d2b4bd1e6a',
   config: settingsOfRemembering.fields,
   phases: [],
   state: rulesOfRemembering.state,
@@ -146,7 +146,7 @@ function reactOfRefusing(name: string): Reaction<RefusingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/options.mu:125 */
+/** spec/votequorum/models/options.mu:126 */
 function onAnswered(x: RefusingWork, { answer }: Answered, node: NodeId): void {
   x.assert(0, 'refuses', answer === 'InvalidParameter')
 }
@@ -158,7 +158,7 @@ const settingsOfRefusing: Settings<RefusingConfig> = {
 }
 
 const sitesOfRefusing: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 125, column: 49, text: 'answer is InvalidParameter' },
+  /* 0 */ { kind: 'assert', file, line: 126, column: 49, text: 'answer is InvalidParameter' },
 ]
 
 const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
@@ -168,12 +168,12 @@ const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
   draft: (before, write) => produce<RefusingState, Open<RefusingState>>(before, write),
 }
 
-/** A request to expect fewer votes than are present is refused. (spec/votequorum/models/options.mu:124) */
+/** A request to expect fewer votes than are present is refused. (spec/votequorum/models/options.mu:125) */
 export const Refusing: Machine<RefusingConfig, RefusingState> = {
   kind: 'monitor',
   name: 'Refusing',
   module: 'votequorum/models/options',
-  hash: 'cd28345958dbda78453613a9dbe25ef5c66a906c634aafa1faf267c8dfb4f810',
+  hash: '22980965322e60c2efa44e194e2c8262a07391819c58e250173e4534f011152e',
   config: settingsOfRefusing.fields,
   phases: [],
   state: rulesOfRefusing.state,

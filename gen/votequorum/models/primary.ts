@@ -16,7 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * Primary components are the rings that votequorum declares quorate (Moser, Amir, Melliar-Smith, Agarwal: "Extended Virtual
@@ -127,7 +127,7 @@ export const PrimaryComponents: Machine<PrimaryComponentsConfig, PrimaryComponen
   kind: 'monitor',
   name: 'PrimaryComponents',
   module: 'votequorum/models/primary',
-  hash: '2fbd8803265c64b3b1d46d99723baf41a831be5274eefb7bd7ac8108e7411098',
+  hash: '67ea1f15f8ceb34780df1d2d72d108844906afccb29e76d1a7c711a737f6313d',
   config: settingsOfPrimaryComponents.fields,
   phases: [],
   state: rulesOfPrimaryComponents.state,
@@ -235,7 +235,7 @@ export const Carried: Machine<CarriedConfig, CarriedState> = {
   kind: 'monitor',
   name: 'Carried',
   module: 'votequorum/models/primary',
-  hash: '19d51129b41848a12cccb62e66dbdbde125cb94787cafcd7fdcdc612849eae98',
+  hash: '75cd89704c5b4d798eba8692514c0f2c8ec5ff0ad807c5322426d6a458d0832f',
   config: settingsOfCarried.fields,
   phases: [],
   state: rulesOfCarried.state,

@@ -1,6 +1,6 @@
 /// Compare-and-swap edits by several writers, across membership changes. Only replication runs, which keeps the state space small.
 
-use votequorum/votequorum: QuorumChanged
+use votequorum/messages: QuorumChanged
 use cluster/properties: ChangesKept
 use cluster/controller: Ask, Answer, FirstCib, Serving, Synchronized
 use cluster/edits: Content, Edit, Remark

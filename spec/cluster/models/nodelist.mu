@@ -2,7 +2,7 @@
 /// delisted. Node 4 is in the CIB and node 5 is not; both are listed, and never start.
 
 use totem/types: Ring, Regular, SyncDone
-use votequorum/votequorum: QuorumChanged
+use votequorum/messages: QuorumChanged
 use cluster/outcomes: Ending
 use cluster/fencer: FencingWanted, FencingOver
 use cluster/controller: Cluster, Controller, CibWord, Announce, Announced, Run, Ended

@@ -2,7 +2,7 @@
 /// a quorate ring connects, and the satellite refuses a parent from an earlier ring than that of its last parent.
 
 use totem/types: Ring, Regular
-use votequorum/votequorum: QuorumChanged
+use votequorum/messages: QuorumChanged
 use satellite/satellite: Attached, Detached, Linked, Unlinked, Place
 use cluster/controller: Cluster, Controller, Run, Released
 use cluster/executor: Executor

@@ -4,7 +4,8 @@ use totem/types: Ring, Regular, SyncDone
 use totem/evs: Evs
 use totem/totempg: Totempg
 use totem/sync: Sync
-use votequorum/votequorum: Votequorum, QuorumChanged
+use votequorum/votequorum: Votequorum
+use votequorum/messages: QuorumChanged
 use cluster/controller: Announce, Announced
 use cluster/stacks: ControllerWords
 use cluster/models/world: RoomPort, Rooms, Gone, Part, Tear, Mend

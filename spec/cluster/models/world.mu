@@ -2,7 +2,7 @@
 /// `cluster/models/abstract-ring` has the ring and the fence devices.
 
 use totem/types: Ring, SyncDone, Regular
-use votequorum/votequorum: QuorumChanged
+use votequorum/messages: QuorumChanged
 use cluster/properties: Role, Activated, Deactivated, PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/outcomes: Job, Ending
 use cluster/controller: Cluster, Controller, CibWord, Announce, Announced, Run, Ended, Ask, Answer, Released,
@@ -56,11 +56,7 @@ signal Command(wish: Wish)
 
 /// Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
 fn isRound(msg: CibWord): bool =
-  msg is Offers(_, _, _)
-    or msg is Brings(_, _)
-    or msg is Applied(_, _)
-    or msg is Misses(_, _, _)
-    or msg is Noted(_)
+  msg is Offers(_, _, _) or msg is Brings(_, _) or msg is Applied(_, _) or msg is Misses(_, _, _) or msg is Noted(_)
 
 /// Forms rings, orders their messages, and holds the power switches of all machines.
 machine Room {

@@ -5,8 +5,8 @@ use corosync/cfg: Cfg, ShutdownMode, AskKill, AskReload, AskShutdown, ReplyToShu
   UntrackShutdowns, CfgClientGone, KillOrdered, ReloadOrdered, ShutdownOrdered
 
 /// A client's next action. Clients are synchronous: one that waits for an answer can only disconnect.
-type CfgDeed = Tracks | Untracks | Agrees | Refuses | Disconnects | Proposes | Forces | Reloads
-signal ClientActs(client: int, deed: CfgDeed)
+type CfgAction as "CfgDeed" = Tracks | Untracks | Agrees | Refuses | Disconnects | Proposes | Forces | Reloads
+signal ClientActs(client: int, deed: CfgAction)
 signal OperatorKills(node: Node)
 
 /// The clients of one node and their observations. The properties rely on these, not on the state of `Cfg`.

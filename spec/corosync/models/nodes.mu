@@ -4,7 +4,7 @@ use corosync/stacks: Corosync
 use votequorum/properties: QuorumOfItsRing
 use totem/models/ring-rules: RingRules
 use totem/models/evs: RingIds
-use groups/models/view-filter: Synchrony, StampOrder, SameVerdict
+use groups/properties: Synchrony, StampOrder, SameVerdict
 
 model Three of RingRules {
   nodes 3 of Corosync { Evs { peers: nodes }, Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised } }

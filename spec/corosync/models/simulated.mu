@@ -6,7 +6,8 @@ use totem/evs: Evs
 use totem/totempg: Totempg
 use totem/sync: Sync
 use groups/cpg: Cpg, CpgJoin, CpgLeave, CpgMcast, CpgFinalize, CpgAnswer, CpgConfchg, CpgDeliver
-use votequorum/votequorum: Votequorum, QuorumChanged
+use votequorum/votequorum: Votequorum
+use votequorum/messages: QuorumChanged
 use votequorum/properties: QuorumOfItsRing
 use totem/models/ring-rules: FlowRules
 use totem/models/evs: RingIds
@@ -59,14 +60,14 @@ machine GroupCaller {
 }
 
 /// A receiving node, and the node that it receives from.
-type Ear = { node: Node, of: Node }
+type SenderAtReceiver as "Ear" = { node: Node, of: Node }
 
 /// Checks the membership changes and messages that the clients of one group receive.
 monitor Calls {
   state {
     views: map<Node, set<Node>> = {}
     /// The index of the next expected message, once one has been received.
-    next: map<Ear, int> = {}
+    next: map<SenderAtReceiver, int> = {}
     /// The nodes that have crashed, or whose client has ever left.
     quit: set<Node> = {}
   }
@@ -103,7 +104,7 @@ monitor Calls {
 
   on CpgDeliver(node: from, parts) at node {
     assert member: from in get(views, node) ?? {}
-    let ear = Ear(node: node, of: from)
+    let ear = SenderAtReceiver(node: node, of: from)
     let heard = [i for i in indices(words) where words[i] == parts[0]]
     assert whole: size(parts) == 1 and heard != []
     match get(next, ear) {

@@ -112,20 +112,20 @@ stack Grouped = GroupPort, Sync, Cpg, GroupTalker
 stack GroupSequencers = GroupSequencer
 
 /// A client of a node.
-type Seat = { node: Node, client: int }
-type Said = { from: Node, body: text }
+type GroupClient as "Seat" = { node: Node, client: int }
+type ReceivedMessage as "Said" = { from: Node, body: text }
 /// A client, and a node that it observes.
-type Sight = { seat: Seat, node: Node }
+type Observation as "Sight" = { seat: GroupClient, node: Node }
 
 /// The invariants for the members of a group.
 monitor Groups {
   state {
     /// The membership that was last reported to each client.
-    views: map<Seat, set<Address>> = {}
+    views: map<GroupClient, set<Address>> = {}
     /// The messages that each client has received since it joined.
-    heard: map<Seat, list<Said>> = {}
+    heard: map<GroupClient, list<ReceivedMessage>> = {}
     /// The messages that a node's client had received when it entered the observer's view.
-    old: map<Sight, list<Said>> = {}
+    old: map<Observation, list<ReceivedMessage>> = {}
   }
 
   on CpgConfchg(clients, members, left, joined) at node {
@@ -133,7 +133,7 @@ monitor Groups {
     assert disjoint: no l in left: Address(node: l.node, pid: l.pid) in members
     assert included: forall j in joined: Address(node: j.node, pid: j.pid) in members
     for c in clients {
-      let seat = Seat(node: node, client: c)
+      let seat = GroupClient(node: node, client: c)
       let came = { Address(node: j.node, pid: j.pid) for j in joined }
       let went = { Address(node: l.node, pid: l.pid) for l in left }
       let own = Address(node: node, pid: 7)
@@ -148,17 +148,17 @@ monitor Groups {
       views[seat] := members
       if own not in members { views := views - { seat } }
       for j in joined {
-        old[Sight(seat: seat, node: j.node)] := get(heard, Seat(node: j.node, client: 1)) ?? []
+        old[Observation(seat: seat, node: j.node)] := get(heard, GroupClient(node: j.node, client: 1)) ?? []
       }
     }
   }
 
   on CpgDeliver(clients, node: from, parts) at node {
     for c in clients {
-      let seat = Seat(node: node, client: c)
+      let seat = GroupClient(node: node, client: c)
       assert member: seat in keys(views)
       assert fromMember: exists m in get(views, seat) ?? {}: m.node == from
-      let said = Said(from: from, body: parts[0])
+      let said = ReceivedMessage(from: from, body: parts[0])
       let mine = get(heard, seat) ?? []
       assert once: said not in toSet(mine)
       // Two clients receive their common messages in the same order.
@@ -166,8 +166,8 @@ monitor Groups {
         forall other, theirs in heard:
           said in toSet(theirs) implies no x in toSet(mine): x in toSet(theirs) and x not in toSet(before(theirs, said))
       // The messages of a continuous member arrive without gaps.
-      let theirs = get(heard, Seat(node: from, client: 1)) ?? []
-      let since = toSet(theirs) - toSet(get(old, Sight(seat: seat, node: from)) ?? [])
+      let theirs = get(heard, GroupClient(node: from, client: 1)) ?? []
+      let since = toSet(theirs) - toSet(get(old, Observation(seat: seat, node: from)) ?? [])
       assert unbroken: forall x in since: x.from == from and x in toSet(before(theirs, said)) implies x in toSet(mine)
       heard[seat] := append(mine, said)
     }
@@ -204,7 +204,7 @@ model Groups2 {
       a.Cpg.ring == b.Cpg.ring and a.synchronised and b.synchronised and get(Places.at, a.id) == get(Places.at, b.id)
         implies a.processes == b.processes
   sometimes both: forall n in members: size(n.processes) == 2
-  sometimes talks: exists n in members: get(Groups.heard, Seat(node: n.id, client: 1)) ?? [] != []
+  sometimes talks: exists n in members: get(Groups.heard, GroupClient(node: n.id, client: 1)) ?? [] != []
   expect holds, distinct 126_333
 }
 

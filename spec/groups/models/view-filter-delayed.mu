@@ -6,9 +6,10 @@
 /// connections.
 
 use totem/types: Ring, GroupMessage
-use groups/view-filter: ViewFilter, Cast, Heard, CameAlong, RingInstalled, Quorum, LeaveGroup
-use groups/models/view-filter: Synchrony, StampOrder, SameVerdict, Outstanding, Speaker, Keeper, Member, Say, Reset,
-  Back
+use groups/view-filter: ViewFilter
+use groups/view-filter-messages: FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum, LeaveGroup
+use groups/models/view-filter: Speaker, Keeper, Say, Reset, Back
+use groups/properties: Synchrony, StampOrder, SameVerdict, Outstanding, Member
 
 message Carry(message: GroupMessage)
 message Sequenced(message: GroupMessage, from: Node)
@@ -89,10 +90,10 @@ machine Port {
   config {
     sequencer: Node
   }
-  on Cast(message) { send Carry(message) to config.sequencer }
-  on Sequenced(message, from) { emit Heard(message, from: from) }
+  on FilterSend(message) { send Carry(message) to config.sequencer }
+  on Sequenced(message, from) { emit FilterDeliver(message, from: from) }
   on RingFormed(ring, along, members, quorate: result) {
-    emit CameAlong(ring, members: along)
+    emit FilterTransitional(ring, members: along)
     emit RingInstalled(ring, members: members)
     when result is Some(quorate) else "another node reports quorum"
     emit Quorum(ring, quorate: quorate)

@@ -7,7 +7,7 @@ use votequorum/votequorum: Votequorum
 use groups/views: Views, ViewJoin, ViewLeave, ViewSend, ViewFinalize, ViewEvent
 use groups/view-filter: ViewFilter
 use groups/models/cpg: GroupPort, GroupSequencers, Break, Mend
-use groups/models/view-filter: Synchrony, StampOrder, SameVerdict
+use groups/properties: Synchrony, StampOrder, SameVerdict
 
 /// Inputs from the environment, one for each request of the client.
 signal Come

@@ -96,7 +96,7 @@ mutant PairGoesOn of ViewFilter on Pair {
 
 /// A sole stale node continues from its old view after the more advanced nodes have restarted.
 mutant NoMemory of ViewFilter on Views3Crashes {
-  change `Some(m) => isNews(m.view, latest(part))` to `Some(m) => false`
+  change `Some(m) => isLaterThan(m.view, latest(part))` to `Some(m) => false`
   caught by fromTheLast
 }
 
@@ -120,7 +120,7 @@ mutant HalfTakesPart of ViewFilter on Views2Of3 {
 
 /// Members of a node's own last view are never foreign to it, although it may be foreign to them.
 mutant JudgesByOwnView of ViewFilter on Views3 {
-  change `n not in alike(self)` to `match view { None => true Some(v) => n not in keys(v.members) }`
+  change `n not in partOf(self)` to `match view { None => true Some(v) => n not in keys(v.members) }`
   caught by symmetric
 }
 

@@ -49,7 +49,7 @@ scenario "even halves block until an administrator names the one that continues"
   expect forall n in nodes: n.phase == Blocked and n.reason == NoQuorum
   heal
   expect forall n in nodes: n.phase == Blocked and n.reason == SeveralDirty
-  run Name(winner: 3) at 1
+  run NameWinner(winner: 3) at 1
   expect 1.standing == Evicted and 2.standing == Evicted and 3.standing == Active and 4.standing == Active
 }
 
@@ -58,7 +58,7 @@ scenario "of a pair the side that fenced the other goes on" on Pair {
   restart 2
   split { 1 }, { 2 }
   expect forall n in nodes: n.phase == Blocked and n.reason == Unfenced
-  run Name(winner: 1) at 1
+  run NameWinner(winner: 1) at 1
   expect 1.phase == Stable and 2.phase == Blocked
   heal
   expect 1.standing == Active and 2.standing == Evicted

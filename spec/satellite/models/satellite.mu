@@ -2,7 +2,7 @@
 /// synchrony, it delivers messages in one total order to the members of each ring.
 
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
-use votequorum/votequorum: QuorumChanged, RingQuorum
+use votequorum/messages: QuorumChanged, RingQuorum
 use satellite/satellite: Satellite, Place, Lost, Attached, Reached, Missed, QuorumForwarded
 use satellite/parent: Parent
 use satellite/messages: Whose, Word, Tell, Told, parentOf

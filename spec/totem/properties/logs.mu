@@ -15,7 +15,7 @@
 
 use totem/types: Ring
 use totem/evs: Cause
-use votequorum/votequorum: TieBreaker, Device
+use votequorum/messages: TieBreaker, Device
 
 /// The options of the cluster's corosync.conf. If they are known, this signal precedes all log lines.
 signal LogOptions(

@@ -7,7 +7,8 @@
 /// finding.
 
 use totem/types: Ring, Payload, Multicast, Deliver, Regular
-use votequorum/votequorum: Votequorum, Device, NodeListChanged, RegisterDevice, PollDevice
+use votequorum/votequorum: Votequorum
+use votequorum/messages: Device, NodeListChanged, RegisterDevice, PollDevice
 use votequorum/models/conf: Formed
 
 /// A partition of the network, which may include the arbiter.

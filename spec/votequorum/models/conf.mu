@@ -6,7 +6,8 @@
 /// the remedy. The finding is located at the first option named there that the file sets.
 
 use totem/types: Regular, Multicast, Deliver
-use votequorum/votequorum: Votequorum, QuorumChanged
+use votequorum/votequorum: Votequorum
+use votequorum/messages: QuorumChanged
 
 stack Voting = Votequorum
 
@@ -94,7 +95,7 @@ model Options {
   /// last_man_standing is silently disabled: it needs exactly one vote per node.
   ///
   /// Remove it, or give every node one vote.
-  always warning lastManOn: forall n in alive: n.config.lastManStanding implies n.standing
+  always warning lastManOn: forall n in alive: n.config.lastManStanding implies n.lastManActive
   /// expected_votes is below the votes of all nodes: nodes that have not seen each other compute quorum as if the others did not
   /// exist.
   ///
@@ -126,7 +127,7 @@ fn status(n: Voting): Status =
     flags: flag(n.pair, "2Node")
       + flag(n.quorate, "Quorate")
       + flag(n.waits, "WaitForAll")
-      + flag(n.standing, "LastManStanding")
+      + flag(n.lastManActive, "LastManStanding")
       + flag(not n.tieBreaker is Off, "AutoTieBreaker")
       + flag(n.registered, "Qdevice")
   )

@@ -1,6 +1,6 @@
 /// A quorum device over an abstract membership. The models assume that the arbiter votes for one partition at a time.
 
-use votequorum/votequorum: Device
+use votequorum/messages: Device
 use votequorum/models/conf-device: DeviceConf, DeviceWaitingConf, VotingWithDevice, LoseArbiter
 
 fn casts(n: VotingWithDevice): bool = DeviceCastsVote in n.known[n.id].flags

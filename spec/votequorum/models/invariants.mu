@@ -13,7 +13,7 @@
 /// - VQ10 `continuous`: consecutive quorate views share a member.
 /// - VQ11 `decidedOnItsRing`: no ring is reported with the quorum of its predecessor.
 
-use votequorum/votequorum: QuorumChanged, NodeListChanged
+use votequorum/messages: QuorumChanged, NodeListChanged
 use votequorum/properties: QuorumOfItsRing
 use votequorum/models/conf: Conf, Voting, Formed, Uniqueness
 

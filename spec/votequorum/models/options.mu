@@ -2,8 +2,9 @@
 
 use totem/types: Ring, Payload, Regular, Multicast, Deliver, Leave
 use totem/sync: Sync
-use votequorum/votequorum: Votequorum, Device, Settings, SetExpectedVotes, SetNodeVotes, CancelWaitForAll, Reload,
-  ShutDown, RegisterDevice, PollDevice, SetMasterWins, QuorumChanged, Answered
+use votequorum/votequorum: Votequorum
+use votequorum/messages: Device, Settings, SetExpectedVotes, SetNodeVotes, CancelWaitForAll, Reload, ShutDown,
+  RegisterDevice, PollDevice, SetMasterWins, QuorumChanged, Answered
 use votequorum/properties: QuorumOfItsRing
 use votequorum/models/conf: Conf, Uniqueness, Voting, Formed
 

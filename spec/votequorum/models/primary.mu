@@ -8,7 +8,7 @@
 /// does.
 
 use totem/types: Regular, Multicast, Deliver
-use votequorum/votequorum: QuorumChanged
+use votequorum/messages: QuorumChanged
 use votequorum/models/conf: Voting
 use corosync/models/nodes: TwoCrash
 use totem/models/evs: RingIds

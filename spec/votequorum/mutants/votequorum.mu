@@ -42,7 +42,7 @@ mutant ShowsOldQuorumOnNewRing of Votequorum on Kept {
 
 /// A ring that is interrupted before its quorum decision is reported with the quorum that it inherited.
 mutant ShowsQuorumOfInterruptedRing of Votequorum on DeviceTwice {
-  change `if not syncing { conclude() }` to `conclude()`
+  change `if not syncing { saveLastQuorum() }` to `saveLastQuorum()`
   caught by decidedOnItsRing
 }
 
@@ -50,7 +50,7 @@ mutant ShowsQuorumOfInterruptedRing of Votequorum on DeviceTwice {
 
 /// ca320bea: a reload restarts wait_for_all.
 mutant ReloadWaitsAnew of Votequorum on ReloadWaits {
-  change `if not waits() { wait(false) }` to `wait(waits())`
+  change `if not waits() { setWaiting(false) }` to `setWaiting(waits())`
   caught by quiet
 }
 

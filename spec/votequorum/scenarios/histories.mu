@@ -1,7 +1,7 @@
 /// Histories with known outcomes, as real corosync shows them.
 
 use totem/types: Ring
-use votequorum/votequorum: Settings, Reload
+use votequorum/messages: Settings, Reload
 use votequorum/models/conf: Conf
 use votequorum/models/options: Departs, Device2
 use votequorum/models/sizes: Nodes3, Nodes4, Nodes5, Nodes6, Nodes7
@@ -199,7 +199,7 @@ scenario "once last_man_standing is off, a reload to an odd number of votes only
   restart 2
   restart 3
   restart 4
-  expect not 1.standing and 1.known[1].expected == 6
+  expect not 1.lastManActive and 1.known[1].expected == 6
   run Reload(
     settings: Settings(votes: { 1: 2, 2: 2, 3: 1, 4: 2 }, expectedVotes: None, twoNode: false, device: None),
     succeeded: true

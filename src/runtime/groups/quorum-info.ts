@@ -1,4 +1,4 @@
-import type { NodeState as MemberState, QuorumReported, VotesReported } from '../../../gen/votequorum/votequorum.ts'
+import type { NodeState as MemberState, QuorumReported, VotesReported } from '../../../gen/votequorum/messages.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { type Node, type NodeState, nodeStep } from '../../core/stack.ts'
 import { rec, type SortedSet } from '../../core/value.ts'

@@ -1,5 +1,5 @@
 import type { Transitional } from '../../../../gen/totem/types.ts'
-import type { NodeListChanged, QuorumReported } from '../../../../gen/votequorum/votequorum.ts'
+import type { NodeListChanged, QuorumReported } from '../../../../gen/votequorum/messages.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import type { RingId } from '../../../formats/totem/bytes.ts'
 import { sameRing } from '../../ring/ring-name.ts'

@@ -1,4 +1,4 @@
-import type { NodeState } from '../../../../gen/votequorum/votequorum.ts'
+import type { NodeState } from '../../../../gen/votequorum/messages.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { RingId } from '../../../formats/totem/bytes.ts'
 import type { QuorumInfo } from '../../groups/quorum-info.ts'

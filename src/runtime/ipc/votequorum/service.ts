@@ -1,4 +1,4 @@
-import type { ExpectedVotesChanged, NodeListChanged, QuorumChanged } from '../../../../gen/votequorum/votequorum.ts'
+import type { ExpectedVotesChanged, NodeListChanged, QuorumChanged } from '../../../../gen/votequorum/messages.ts'
 import type { Named } from '../../../core/machine.ts'
 import type { RingId } from '../../../formats/totem/bytes.ts'
 import type { Quorum, QuorumAnswer } from '../../groups/quorum.ts'

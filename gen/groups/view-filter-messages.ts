@@ -1,0 +1,279 @@
+// Written by `npm run gen` from spec/groups/view-filter-messages.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import type { List, Rec, SortedSet } from '../../src/core/value.ts'
+import {
+  type GroupMessage,
+  GroupMessageShape,
+  type Ring,
+  RingShape,
+  type Stamp,
+  StampShape,
+  type View,
+  type ViewId,
+  ViewIdShape,
+  ViewShape,
+} from '../totem/types.ts'
+
+/** The types and signals of `ViewFilter`. The messages that filters exchange are declared in `totem/types`. */
+
+/** Why no view is installed. (spec/groups/view-filter-messages.mu:6) */
+export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody'
+
+/** spec/groups/view-filter-messages.mu:17 */
+export type Outcome =
+  | Rec & { readonly kind: 'Waits'; readonly reason: Reason }
+  | Rec & { readonly kind: 'Goes'; readonly view: View }
+
+/** Why a dirty process is evicted. (spec/groups/view-filter-messages.mu:20) */
+export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
+
+/**
+ * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
+ * (spec/groups/view-filter-messages.mu:29)
+ */
+export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage }
+
+/** spec/groups/view-filter-messages.mu:30 */
+export type Heard = Rec & { readonly kind: 'Heard'; readonly message: GroupMessage; readonly from: NodeId }
+
+/**
+ * From the ring, in order with deliveries: the transitional configuration, and then the regular one.
+ * (spec/groups/view-filter-messages.mu:32)
+ */
+export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
+
+/** spec/groups/view-filter-messages.mu:33 */
+export type RingInstalled = Rec & {
+  readonly kind: 'RingInstalled'
+  readonly ring: Ring
+  readonly members: SortedSet<NodeId>
+}
+
+/**
+ * From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
+ * (spec/groups/view-filter-messages.mu:35)
+ */
+export type Quorum = Rec & { readonly kind: 'Quorum'; readonly ring: Ring; readonly quorate: boolean }
+
+/** From the process: send this to the group. (spec/groups/view-filter-messages.mu:38) */
+export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string }
+
+/**
+ * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
+ * (spec/groups/view-filter-messages.mu:40)
+ */
+export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup' }
+
+/** spec/groups/view-filter-messages.mu:41 */
+export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId }
+
+/** spec/groups/view-filter-messages.mu:42 */
+export type Restarted = Rec & { readonly kind: 'Restarted' }
+
+/**
+ * To the service that represents the process: the process has left the group.
+ * (spec/groups/view-filter-messages.mu:44)
+ */
+export type Gone = Rec & { readonly kind: 'Gone' }
+
+/**
+ * From the administrator or from fencing: the part that contains this node continues.
+ * (spec/groups/view-filter-messages.mu:46)
+ */
+export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId }
+
+/** To the process: a message of the view that is installed. (spec/groups/view-filter-messages.mu:49) */
+export type Received = Rec & {
+  readonly kind: 'Received'
+  readonly view: ViewId
+  readonly body: string
+  readonly from: NodeId
+}
+
+/** To the process: these messages were not sent and will not be. (spec/groups/view-filter-messages.mu:51) */
+export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string> }
+
+/** A membership event for the process. (spec/groups/view-filter-messages.mu:54) */
+export type Event =
+  | Rec & { readonly kind: 'Nodes'; readonly members: SortedSet<NodeId> }
+  | Rec & { readonly kind: 'QuorumIs'; readonly quorate: boolean }
+  | Rec & { readonly kind: 'Installs'; readonly view: View }
+  | Rec & { readonly kind: 'Blocks'; readonly reason: Reason }
+  | Rec & { readonly kind: 'Evicts'; readonly view: View; readonly cause: Cause }
+
+/** spec/groups/view-filter-messages.mu:60 */
+export type Position = Rec & { readonly at: Stamp; readonly position: number }
+
+/**
+ * To the process: a membership event, numbered in one order across all sources.
+ * (spec/groups/view-filter-messages.mu:62)
+ */
+export type Published = Rec & { readonly kind: 'Published'; readonly position: Position; readonly event: Event }
+
+/**
+ * For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
+ * (spec/groups/view-filter-messages.mu:64)
+ */
+export type Judged = Rec & { readonly kind: 'Judged'; readonly at: Stamp; readonly foreign: SortedSet<NodeId> }
+
+/** A quorum result that is held until its ring is installed. (spec/groups/view-filter-messages.mu:73) */
+export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
+
+export const ReasonShape: EnumShape = {
+  kind: 'enum',
+  name: 'Reason',
+  cases: [
+    { name: 'NoQuorum', fields: [] },
+    { name: 'SeveralDirty', fields: [] },
+    { name: 'Behind', fields: [] },
+    { name: 'Unfenced', fields: [] },
+    { name: 'Nobody', fields: [] },
+  ],
+}
+
+export const OutcomeShape: EnumShape = {
+  kind: 'enum',
+  name: 'Outcome',
+  cases: [
+    { name: 'Waits', fields: [{ name: 'reason', shape: ReasonShape }] },
+    { name: 'Goes', fields: [{ name: 'view', shape: ViewShape }] },
+  ],
+}
+
+export const CauseShape: EnumShape = {
+  kind: 'enum',
+  name: 'Cause',
+  cases: [{ name: 'WasBehind', fields: [] }, { name: 'WasNotSteady', fields: [] }, { name: 'WasNotNamed', fields: [] }],
+}
+
+export const CastShape: RecordShape = {
+  kind: 'record',
+  name: 'Cast',
+  tag: true,
+  fields: [{ name: 'message', shape: GroupMessageShape }],
+}
+
+export const HeardShape: RecordShape = {
+  kind: 'record',
+  name: 'Heard',
+  tag: true,
+  fields: [{ name: 'message', shape: GroupMessageShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const CameAlongShape: RecordShape = {
+  kind: 'record',
+  name: 'CameAlong',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const RingInstalledShape: RecordShape = {
+  kind: 'record',
+  name: 'RingInstalled',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const QuorumShape: RecordShape = {
+  kind: 'record',
+  name: 'Quorum',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'quorate', shape: { kind: 'bool' } }],
+}
+
+export const ToGroupShape: RecordShape = {
+  kind: 'record',
+  name: 'ToGroup',
+  tag: true,
+  fields: [{ name: 'body', shape: { kind: 'text' } }],
+}
+
+export const LeaveGroupShape: RecordShape = { kind: 'record', name: 'LeaveGroup', tag: true, fields: [] }
+
+export const ReturnsShape: RecordShape = {
+  kind: 'record',
+  name: 'Returns',
+  tag: true,
+  fields: [{ name: 'known', shape: ViewIdShape }],
+}
+
+export const RestartedShape: RecordShape = { kind: 'record', name: 'Restarted', tag: true, fields: [] }
+
+export const GoneShape: RecordShape = { kind: 'record', name: 'Gone', tag: true, fields: [] }
+
+export const NameShape: RecordShape = {
+  kind: 'record',
+  name: 'Name',
+  tag: true,
+  fields: [{ name: 'winner', shape: { kind: 'node' } }],
+}
+
+export const ReceivedShape: RecordShape = {
+  kind: 'record',
+  name: 'Received',
+  tag: true,
+  fields: [
+    { name: 'view', shape: ViewIdShape },
+    { name: 'body', shape: { kind: 'text' } },
+    { name: 'from', shape: { kind: 'node' } },
+  ],
+}
+
+export const DroppedShape: RecordShape = {
+  kind: 'record',
+  name: 'Dropped',
+  tag: true,
+  fields: [{ name: 'bodies', shape: { kind: 'list', of: { kind: 'text' } } }],
+}
+
+export const EventShape: EnumShape = {
+  kind: 'enum',
+  name: 'Event',
+  cases: [
+    { name: 'Nodes', fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }] },
+    { name: 'QuorumIs', fields: [{ name: 'quorate', shape: { kind: 'bool' } }] },
+    { name: 'Installs', fields: [{ name: 'view', shape: ViewShape }] },
+    { name: 'Blocks', fields: [{ name: 'reason', shape: ReasonShape }] },
+    { name: 'Evicts', fields: [{ name: 'view', shape: ViewShape }, { name: 'cause', shape: CauseShape }] },
+  ],
+}
+
+export const PositionShape: RecordShape = {
+  kind: 'record',
+  name: 'Position',
+  tag: false,
+  fields: [{ name: 'at', shape: StampShape }, { name: 'position', shape: { kind: 'int' } }],
+}
+
+export const PublishedShape: RecordShape = {
+  kind: 'record',
+  name: 'Published',
+  tag: true,
+  fields: [{ name: 'position', shape: PositionShape }, { name: 'event', shape: EventShape }],
+}
+
+export const JudgedShape: RecordShape = {
+  kind: 'record',
+  name: 'Judged',
+  tag: true,
+  fields: [{ name: 'at', shape: StampShape }, { name: 'foreign', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const EarlyShape: RecordShape = {
+  kind: 'record',
+  name: 'Early',
+  tag: false,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'quorate', shape: { kind: 'bool' } }],
+}
+
+/**
+ * Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
+ * (spec/groups/view-filter-messages.mu:67)
+ */
+export function later(a: ViewId, b: ViewId): boolean {
+  return a.lineage.ring.seq !== b.lineage.ring.seq
+    ? a.lineage.ring.seq > b.lineage.ring.seq
+    : a.lineage.round !== b.lineage.round ? a.lineage.round > b.lineage.round : a.generation > b.generation
+}

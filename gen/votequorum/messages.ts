@@ -1,0 +1,566 @@
+// Written by `npm run gen` from spec/votequorum/messages.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { given, keepPairs, size } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { type List, type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
+import { type Flag, FlagShape, type Ring, RingShape } from '../totem/types.ts'
+
+/**
+ * The types and signals of `Votequorum`, and the functions that derive vote counts from its settings. The multicast payloads are
+ * declared in `totem/types`.
+ */
+
+const file = 'spec/votequorum/messages.mu'
+const { int, sum } = partialOps(file)
+
+/** auto_tie_breaker and auto_tie_breaker_node. (spec/votequorum/messages.mu:7) */
+export type TieBreaker =
+  | Rec & { readonly kind: 'Off' }
+  | Rec & { readonly kind: 'Lowest' }
+  | Rec & { readonly kind: 'Highest' }
+  | Rec & { readonly kind: 'Listed'; readonly _1: List<NodeId> }
+
+/**
+ * quorum.device: a third party with its own votes, which a node counts while its own connection to the device grants them. The device
+ * must poll within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, it has one vote less than the nodes
+ * together, and each node must have one vote. (spec/votequorum/messages.mu:12)
+ */
+export type Device = Rec & { readonly votes: number | null; readonly timeout: number; readonly syncTimeout: number }
+
+/**
+ * The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
+ * (spec/votequorum/messages.mu:15)
+ */
+export type Settings_ = Rec & {
+  readonly votes: SortedMap<NodeId, number>
+  readonly expectedVotes: number | null
+  readonly twoNode: boolean
+  readonly device: Device | null
+}
+
+/**
+ * Selects the behaviour of votequorum(5) or that of corosync 3.1. The latter stores quorum in eight bits, lets allow_downscale go
+ * below the configured expected votes, never persists expected_votes_tracking, and resets the votes that operators have set when
+ * wait_for_all is cancelled. (spec/votequorum/messages.mu:20)
+ */
+export type Promises = 'Manual' | 'Corosync31'
+
+/**
+ * A node's record of another node or of itself. Only the votes of members count.
+ * (spec/votequorum/messages.mu:23)
+ */
+export type Standing = Rec & {
+  readonly votes: number
+  readonly expected: number
+  readonly flags: SortedSet<Flag>
+  readonly member: boolean
+}
+
+/** spec/votequorum/messages.mu:24 */
+export type NodeState = 'Member' | 'Dead' | 'Departing'
+
+/** A quorum state, with the ring on which it was decided. (spec/votequorum/messages.mu:27) */
+export type RingQuorum = Rec & { readonly ring: Ring; readonly members: SortedSet<NodeId>; readonly quorate: boolean }
+
+/** spec/votequorum/messages.mu:28 */
+export type VoteCount = Rec & {
+  readonly total: number
+  readonly quorum: number
+  readonly expected: number
+  readonly highestExpected: number
+}
+
+/** spec/votequorum/messages.mu:30 */
+export type Request =
+  | 'SetExpected'
+  | 'SetVotes'
+  | 'ReadConfig'
+  | 'Register'
+  | 'Unregister'
+  | 'Rename'
+  | 'Poll'
+  | 'AllowMasterWins'
+
+/**
+ * The result of a request. The variants correspond to libvotequorum's cs_error_t.
+ * (spec/votequorum/messages.mu:32)
+ */
+export type Answer =
+  | 'Ok'
+  | 'InvalidParameter'
+  | 'Access'
+  | 'NotExist'
+  | 'NameNotFound'
+  | 'Exists'
+  | 'TryAgain'
+  | 'WrongRing'
+
+/**
+ * The quorum state. It is emitted after each synchronisation, and whenever `quorate` changes between two.
+ * (spec/votequorum/messages.mu:35)
+ */
+export type QuorumChanged = Rec & {
+  readonly kind: 'QuorumChanged'
+  readonly quorate: boolean
+  readonly members: SortedSet<NodeId>
+  readonly total: number
+  readonly quorum: number
+  readonly expected: number
+}
+
+/**
+ * The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
+ * synchronisation it still describes the previous ring. (spec/votequorum/messages.mu:38)
+ */
+export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
+
+/** spec/votequorum/messages.mu:39 */
+export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
+
+/**
+ * The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
+ * being synchronised, which is never quorate. (spec/votequorum/messages.mu:42)
+ */
+export type VotesReported = Rec & {
+  readonly kind: 'VotesReported'
+  readonly votes: VoteCount
+  readonly nodes: SortedMap<NodeId, NodeState>
+  readonly undecided: RingQuorum | null
+}
+
+/** Notifies the quorum device of a new ring. Its polls must name that ring. (spec/votequorum/messages.mu:44) */
+export type NodeListChanged = Rec & {
+  readonly kind: 'NodeListChanged'
+  readonly ring: Ring
+  readonly members: SortedSet<NodeId>
+}
+
+/** spec/votequorum/messages.mu:45 */
+export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
+
+/** spec/votequorum/messages.mu:46 */
+export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
+
+/**
+ * votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
+ * (spec/votequorum/messages.mu:48)
+ */
+export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
+
+/** spec/votequorum/messages.mu:49 */
+export type Info = Rec & {
+  readonly kind: 'Info'
+  readonly node: NodeId
+  readonly state: NodeState
+  readonly votes: number
+  readonly expected: number
+  readonly highestExpected: number
+  readonly total: number
+  readonly quorum: number
+  readonly quorate: boolean
+  readonly twoNode: boolean
+  readonly waitForAll: boolean
+  readonly lastManStanding: boolean
+  readonly autoTieBreaker: boolean
+  readonly allowDownscale: boolean
+  readonly flags: SortedSet<Flag>
+  readonly deviceName: string | null
+  readonly deviceVotes: number
+}
+
+/** The answer to `GetInfo` for an unknown node. (spec/votequorum/messages.mu:68) */
+export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
+
+/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/messages.mu:71) */
+export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
+
+/** spec/votequorum/messages.mu:72 */
+export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
+
+/** votequorum_setvotes(3) for node 0, the quorum device. (spec/votequorum/messages.mu:74) */
+export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
+
+/** quorum.cancel_wait_for_all. (spec/votequorum/messages.mu:76) */
+export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
+
+/**
+ * The configuration was read again (corosync-cfgtool -R), here as on every node.
+ * (spec/votequorum/messages.mu:78)
+ */
+export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
+
+/**
+ * Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
+ * (spec/votequorum/messages.mu:80)
+ */
+export type ShutDown = Rec & { readonly kind: 'ShutDown' }
+
+/**
+ * This signal and the following four are requests from this node's quorum device.
+ * (spec/votequorum/messages.mu:83)
+ */
+export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
+
+/** spec/votequorum/messages.mu:84 */
+export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
+
+/** spec/votequorum/messages.mu:85 */
+export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
+
+/** spec/votequorum/messages.mu:86 */
+export type PollDevice = Rec & {
+  readonly kind: 'PollDevice'
+  readonly name: string
+  readonly castsVote: boolean
+  readonly ring: Ring
+}
+
+/** spec/votequorum/messages.mu:87 */
+export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
+
+/**
+ * When a member of a new ring multicasts its `NodeInfo`. `AtOnce`: as the ring is installed. `InTurn`: on `Speak` from an abstract
+ * membership, possibly after it has received those of others. `Synchronised`: in the service's turn of `Sync`, which also signals the
+ * end of the exchange. (spec/votequorum/messages.mu:129)
+ */
+export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
+
+export const TieBreakerShape: EnumShape = {
+  kind: 'enum',
+  name: 'TieBreaker',
+  cases: [
+    { name: 'Off', fields: [] },
+    { name: 'Lowest', fields: [] },
+    { name: 'Highest', fields: [] },
+    { name: 'Listed', fields: [{ name: '_1', shape: { kind: 'list', of: { kind: 'node' } } }] },
+  ],
+}
+
+export const DeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'Device',
+  tag: false,
+  fields: [
+    { name: 'votes', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'timeout', shape: { kind: 'duration' } },
+    { name: 'syncTimeout', shape: { kind: 'duration' } },
+  ],
+}
+
+export const SettingsShape: RecordShape = {
+  kind: 'record',
+  name: 'Settings',
+  tag: false,
+  fields: [
+    { name: 'votes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
+    { name: 'expectedVotes', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'twoNode', shape: { kind: 'bool' } },
+    { name: 'device', shape: { kind: 'option', of: DeviceShape } },
+  ],
+}
+
+export const PromisesShape: EnumShape = {
+  kind: 'enum',
+  name: 'Promises',
+  cases: [{ name: 'Manual', fields: [] }, { name: 'Corosync31', fields: [] }],
+}
+
+export const StandingShape: RecordShape = {
+  kind: 'record',
+  name: 'Standing',
+  tag: false,
+  fields: [
+    { name: 'votes', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'flags', shape: { kind: 'set', of: FlagShape } },
+    { name: 'member', shape: { kind: 'bool' } },
+  ],
+}
+
+export const NodeStateShape: EnumShape = {
+  kind: 'enum',
+  name: 'NodeState',
+  cases: [{ name: 'Member', fields: [] }, { name: 'Dead', fields: [] }, { name: 'Departing', fields: [] }],
+}
+
+export const RingQuorumShape: RecordShape = {
+  kind: 'record',
+  name: 'RingQuorum',
+  tag: false,
+  fields: [
+    { name: 'ring', shape: RingShape },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+  ],
+}
+
+export const VoteCountShape: RecordShape = {
+  kind: 'record',
+  name: 'VoteCount',
+  tag: false,
+  fields: [
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'highestExpected', shape: { kind: 'int' } },
+  ],
+}
+
+export const RequestShape: EnumShape = {
+  kind: 'enum',
+  name: 'Request',
+  cases: [
+    { name: 'SetExpected', fields: [] },
+    { name: 'SetVotes', fields: [] },
+    { name: 'ReadConfig', fields: [] },
+    { name: 'Register', fields: [] },
+    { name: 'Unregister', fields: [] },
+    { name: 'Rename', fields: [] },
+    { name: 'Poll', fields: [] },
+    { name: 'AllowMasterWins', fields: [] },
+  ],
+}
+
+export const AnswerShape: EnumShape = {
+  kind: 'enum',
+  name: 'Answer',
+  cases: [
+    { name: 'Ok', fields: [] },
+    { name: 'InvalidParameter', fields: [] },
+    { name: 'Access', fields: [] },
+    { name: 'NotExist', fields: [] },
+    { name: 'NameNotFound', fields: [] },
+    { name: 'Exists', fields: [] },
+    { name: 'TryAgain', fields: [] },
+    { name: 'WrongRing', fields: [] },
+  ],
+}
+
+export const QuorumChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumChanged',
+  tag: true,
+  fields: [
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+  ],
+}
+
+export const QuorumReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumReported',
+  tag: true,
+  fields: [{ name: 'verdict', shape: RingQuorumShape }],
+}
+
+export const GetQuorumShape: RecordShape = { kind: 'record', name: 'GetQuorum', tag: true, fields: [] }
+
+export const VotesReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'VotesReported',
+  tag: true,
+  fields: [
+    { name: 'votes', shape: VoteCountShape },
+    { name: 'nodes', shape: { kind: 'map', key: { kind: 'node' }, of: NodeStateShape } },
+    { name: 'undecided', shape: { kind: 'option', of: RingQuorumShape } },
+  ],
+}
+
+export const NodeListChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'NodeListChanged',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const ExpectedVotesChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'ExpectedVotesChanged',
+  tag: true,
+  fields: [{ name: 'expected', shape: { kind: 'int' } }],
+}
+
+export const AnsweredShape: RecordShape = {
+  kind: 'record',
+  name: 'Answered',
+  tag: true,
+  fields: [{ name: 'request', shape: RequestShape }, { name: 'answer', shape: AnswerShape }],
+}
+
+export const GetInfoShape: RecordShape = {
+  kind: 'record',
+  name: 'GetInfo',
+  tag: true,
+  fields: [{ name: 'about', shape: { kind: 'option', of: { kind: 'node' } } }],
+}
+
+export const InfoShape: RecordShape = {
+  kind: 'record',
+  name: 'Info',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'state', shape: NodeStateShape },
+    { name: 'votes', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'highestExpected', shape: { kind: 'int' } },
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'twoNode', shape: { kind: 'bool' } },
+    { name: 'waitForAll', shape: { kind: 'bool' } },
+    { name: 'lastManStanding', shape: { kind: 'bool' } },
+    { name: 'autoTieBreaker', shape: { kind: 'bool' } },
+    { name: 'allowDownscale', shape: { kind: 'bool' } },
+    { name: 'flags', shape: { kind: 'set', of: FlagShape } },
+    { name: 'deviceName', shape: { kind: 'option', of: { kind: 'text' } } },
+    { name: 'deviceVotes', shape: { kind: 'int' } },
+  ],
+}
+
+export const NoInfoShape: RecordShape = {
+  kind: 'record',
+  name: 'NoInfo',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const SetExpectedVotesShape: RecordShape = {
+  kind: 'record',
+  name: 'SetExpectedVotes',
+  tag: true,
+  fields: [{ name: 'expected', shape: { kind: 'int' } }],
+}
+
+export const SetNodeVotesShape: RecordShape = {
+  kind: 'record',
+  name: 'SetNodeVotes',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'votes', shape: { kind: 'int' } }],
+}
+
+export const SetDeviceVotesShape: RecordShape = {
+  kind: 'record',
+  name: 'SetDeviceVotes',
+  tag: true,
+  fields: [{ name: 'votes', shape: { kind: 'int' } }],
+}
+
+export const CancelWaitForAllShape: RecordShape = { kind: 'record', name: 'CancelWaitForAll', tag: true, fields: [] }
+
+export const ReloadShape: RecordShape = {
+  kind: 'record',
+  name: 'Reload',
+  tag: true,
+  fields: [{ name: 'settings', shape: SettingsShape }, { name: 'succeeded', shape: { kind: 'bool' } }],
+}
+
+export const ShutDownShape: RecordShape = { kind: 'record', name: 'ShutDown', tag: true, fields: [] }
+
+export const RegisterDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'RegisterDevice',
+  tag: true,
+  fields: [{ name: 'name', shape: { kind: 'text' } }],
+}
+
+export const UnregisterDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'UnregisterDevice',
+  tag: true,
+  fields: [{ name: 'name', shape: { kind: 'text' } }],
+}
+
+export const RenameDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'RenameDevice',
+  tag: true,
+  fields: [{ name: 'old', shape: { kind: 'text' } }, { name: 'new', shape: { kind: 'text' } }],
+}
+
+export const PollDeviceShape: RecordShape = {
+  kind: 'record',
+  name: 'PollDevice',
+  tag: true,
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'castsVote', shape: { kind: 'bool' } },
+    { name: 'ring', shape: RingShape },
+  ],
+}
+
+export const SetMasterWinsShape: RecordShape = {
+  kind: 'record',
+  name: 'SetMasterWins',
+  tag: true,
+  fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'allowed', shape: { kind: 'bool' } }],
+}
+
+export const SpeakingShape: EnumShape = {
+  kind: 'enum',
+  name: 'Speaking',
+  cases: [{ name: 'AtOnce', fields: [] }, { name: 'InTurn', fields: [] }, { name: 'Synchronised', fields: [] }],
+}
+
+export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
+  ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
+)
+
+/** spec/votequorum/messages.mu:91 */
+export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
+  return sum(votes.values, '91:48')
+}
+
+/** spec/votequorum/messages.mu:92 */
+export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
+  return nodelistVotes(votes) === size(votes)
+}
+
+/** spec/votequorum/messages.mu:94 */
+export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
+  return keepPairs(known, (n, s) => s.member)
+}
+
+/** spec/votequorum/messages.mu:95 */
+export function votesOf(known: SortedMap<NodeId, Standing>): number {
+  return sum(membersOf(known).values.map(s => s.votes), '95:49')
+}
+
+/**
+ * The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
+ * (spec/votequorum/messages.mu:98)
+ */
+export function votesOfDevice(s: Settings_): number | null {
+  const d = s.device
+  if (d === null) return 0
+  const v = d.votes
+  if (v !== null) return v
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '102:81')) : null
+}
+
+/**
+ * Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
+ * (spec/votequorum/messages.mu:107)
+ */
+export function expectedOf(s: Settings_): number {
+  return s.expectedVotes ??
+    int(
+      nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
+      '109:8',
+    )
+}
+
+/**
+ * Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
+ * (spec/votequorum/messages.mu:116)
+ */
+export function deviceFits(s: Settings_): boolean {
+  const v = votesOfDevice(s)
+  if (v === null) return false
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '122:20') >= 2)
+}
